@@ -10,4 +10,5 @@ declare module "htl" {
     strings: TemplateStringsArray,
     ...values: unknown[]
   ): NoInfer<Node>;
+  export function svg(strings: TemplateStringsArray, ...values: unknown[]): SVGElement;
 }

@@ -1,5 +1,5 @@
 import * as Plot from "@observablehq/plot";
-import {html} from "htl";
+import {html, svg} from "htl";
 import {save} from "./files.js";
 
 const widths = new Map<string, number>();
@@ -12,8 +12,9 @@ const LEAST_WIDTH = 320;
  * `chart("Used of each limit", (width) => ({width, marks: […]}))`. It is drawn at once, so that nothing shifts while a slider moves.
  *
  * @param title says what is shown and in which unit, to those who hear it as well
+ * @param description what one sees in it, in a sentence or two of the same data, for those who hear it
  */
-export function chart(title: string, options: (width: number) => Plot.PlotOptions): HTMLElement {
+export function chart(title: string, options: (width: number) => Plot.PlotOptions, description = ""): HTMLElement {
   const place = html`<div></div>`;
   const take = async () => {
     const {chartSvg, titledSvg} = await import("../lib/export/svg.js");
@@ -30,6 +31,7 @@ export function chart(title: string, options: (width: number) => Plot.PlotOption
     for (const part of drawn.querySelectorAll("[aria-label]")) part.removeAttribute("aria-label"); // the drawing has a name
     picture?.setAttribute("role", "img");
     picture?.setAttribute("aria-label", title);
+    if (description) picture?.prepend(svg`<desc>${description}</desc>`);
     place.replaceChildren(drawn);
   };
   draw(widths.get(title) ?? FIRST_WIDTH);

@@ -41,6 +41,8 @@ interface TableOptions {
   readonly id?: string;
   /** Addresses of the rows, one for each. */
   readonly ids?: readonly string[];
+  /** Keeps the caption for those who hear it, where a heading above says the same. */
+  readonly hideCaption?: boolean;
 }
 
 /**
@@ -50,7 +52,7 @@ interface TableOptions {
 export function table(
   caption: string,
   rows: readonly Row[],
-  {total, few = 12, id, ids}: TableOptions = {}
+  {total, few = 12, id, ids, hideCaption = false}: TableOptions = {}
 ): HTMLElement {
   if (!rows.length) return html`<div hidden></div>`;
   const named = new Set([...rows, ...(total ? [total] : [])].flatMap((row) => Object.keys(row)));
@@ -59,6 +61,7 @@ export function table(
   const numeric = new Set(columns.filter((name) => filled(name).every(isNumber)));
   const made = document.createElement("table");
   made.createCaption().append(caption);
+  made.caption?.classList.toggle("visually-hidden", hideCaption);
   const line = (row: Row, tag: "th" | "td" = "td") => {
     const tr = document.createElement("tr");
     const at = ids?.[rows.indexOf(row)];
@@ -80,7 +83,22 @@ export function table(
   made.createTBody().append(...lines);
   if (total) made.createTFoot().append(line(total));
   made.style.setProperty("--columns", String(columns.length));
-  return html`<div class=${columns.length > 2 ? "table stacks" : "table"} tabindex="0" role="region" aria-label=${caption} id=${id ?? false}>${made}${firstFew(lines, few)}</div>`;
+  return scrolling(
+    html`<div class=${columns.length > 2 ? "table stacks" : "table"} role="region" aria-label=${caption} id=${id ?? false}>${made}${firstFew(lines, few)}</div>`
+  );
+}
+
+const overflow = new ResizeObserver((entries) => {
+  for (const {target} of entries)
+    if (!target.isConnected) overflow.unobserve(target);
+    else if (target.scrollWidth > target.clientWidth) target.setAttribute("tabindex", "0");
+    else target.removeAttribute("tabindex");
+});
+
+/** Has a box take the focus only while there is something to scroll in it. */
+export function scrolling(box: HTMLElement): HTMLElement {
+  overflow.observe(box);
+  return box;
 }
 
 /** Hides all but the first few of many, until somebody presses the button that it returns, or an address names one. */
