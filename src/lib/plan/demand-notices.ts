@@ -80,10 +80,8 @@ function flagsNeeded({limits}: Unnoticed, catalog: Catalog): Notice[] {
 function advicePassed({limits}: Unnoticed, catalog: Catalog): Notice[] {
   return limits.flatMap(({id, noun, demand, status, managementCluster, capacity, source}) => {
     const advised = limitRowOf(id, catalog).value;
-    const isTotal = id === "custom-resources";
-    if (!isTotal && id !== "objects-per-type") return [];
-    if (status === "over" || numberOf(demand) <= advised) return [];
-    const measured = numberOf(capacity) - (isTotal ? advised : 0);
+    if (id !== "objects-per-type" || status === "over" || numberOf(demand) <= advised) return [];
+    const measured = numberOf(capacity);
     const told = {managementCluster, demand: formatShort(numberOf(demand)), noun, advised, measured};
     return notice(catalog, `advice-passed/${id}`, told, {field: fieldOf(id, catalog), source});
   });

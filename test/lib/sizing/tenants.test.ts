@@ -66,3 +66,24 @@ test("memory of Argo CD for its applications follows the objects in each", () =>
   // 2,000 applications of 0.002 GiB with 18 objects: ten times the objects take nine times 4 GiB more
   expect(memory(180) - memory(18)).toBeCloseTo(36, 6);
 });
+
+// KEP-95, "Custom Resources, Cluster Wide": 80,000 with 8 GB of etcd
+test.each([0, 20, 100, 200])("custom resources share one limit, with %i applications in each cluster too", (each) => {
+  const fleet = {
+    clusters: 300,
+    machines: 7_500,
+    provider: "metal3",
+    platform: "argo-cd",
+    applicationsPerCluster: each
+  } as const;
+  const custom = (input: ScenarioInput) => planOf(input).limits.find(({id}) => id === "custom-resources");
+  expect(custom(fleet)).toMatchObject({capacity: 80_000, usable: 64_000, by: "recommended by Kubernetes"});
+  expect(custom(fleet)?.demand).toBeLessThanOrEqual(64_000);
+  if (each >= 100) expect(custom({...fleet, managementClusters: 1})?.status).toBe("over");
+});
+
+test("a limit that Headroom worked out is credited to nobody else", () => {
+  const own = catalog.limits.filter(({kind}) => kind === "estimate");
+  expect(own.map(({id}) => id)).toEqual(expect.arrayContaining(["bytes-per-type", "bytes-per-namespace", "series"]));
+  for (const {by, sentence} of own) expect(`${by} ${sentence}`).not.toMatch(/Kubernetes|measured|tested|recommend/);
+});

@@ -104,7 +104,7 @@ test("measuredAgainst(plan, answers) holds targets and bounds, and a missed one 
     [
       "Database size is 6.52 GiB, the target at most 6 GiB",
       "WAL fsync, p99 is 40 ms, the target at most 5 ms",
-      "7,000 MB in etcd; its alarm goes off at 6,442",
+      "7,000 MB in etcd; it should hold at most 6,442",
     ]
   `);
 });
