@@ -63,7 +63,7 @@ test("the parts of NKP add up to what its applications ask for", () => {
 
 // These sizes are the rows that the plan takes them from: shown to be the same, and no check of them.
 test("Rancher and Palette take the sizes that their makers publish", () => {
-  const published = catalog.otherSystems.filter(({system}) => system === "Rancher");
+  const published = reference.otherSystems.filter(({system}) => system === "Rancher");
   expect(published).toHaveLength(3);
   for (const {clusters = 0, machines, vcpu, memoryGiB} of published)
     expect(sizeOf(planOf({clusters: clusters ?? 0, machines: machines ?? 0, platform: "rancher"}))).toEqual({

@@ -7,7 +7,7 @@ import {contextOf} from "../src/lib/sizing/context.js";
 import {guideRows, rungAt, tierOf} from "../src/lib/sizing/guide.js";
 import {election} from "../src/lib/sizing/targets.js";
 import golden from "./golden/guides.json" with {type: "json"};
-import {catalog} from "./library.js";
+import {catalog, reference} from "./library.js";
 
 interface Case {
   readonly id: string;
@@ -195,7 +195,7 @@ each(
   "pc",
   ({create_s}) => Boolean(create_s),
   (_, {vms_per_min}) => {
-    const create = catalog.prismOperations.find(({id}) => id === "vm-create");
+    const create = reference.prismOperations.find(({id}) => id === "vm-create");
     const {secondsLow = 0, secondsHigh = 0, concurrencyLow, concurrencyHigh} = create ?? {};
     const rate = (concurrency: number | null | undefined, seconds: number) => (60 * (concurrency ?? 0)) / seconds;
     expect([rate(concurrencyHigh, secondsLow), rate(concurrencyLow, secondsHigh)]).toEqual(vms_per_min);

@@ -4,10 +4,12 @@ import {type PriceBook, type PriceBookId, priceBooks} from "../src/lib/catalog/p
 import {loadPriceBook} from "../src/lib/catalog/price-tables.js";
 import type {Catalog} from "../src/lib/catalog/tables.js";
 import {loadVerify} from "../src/lib/verify/tables.js";
+import {measuredTables, type Reference} from "./measurements/tables.js";
 
 /** The tables of data/, read once for all tests of a file. */
 export const library = await loadCatalog(readData);
-export const {catalog, reference, operations} = library;
+export const {catalog, operations} = library;
+export const reference: Reference = {...library.reference, ...measuredTables};
 
 const verifyTables = loadVerify(readData, catalog);
 

@@ -8,9 +8,9 @@ import {statements} from "./statements.js";
  */
 const lists = statements("guides-items");
 
-const {providerLimits, editions, prismOperations, metal3Setups, metal3ScaleOut} = catalog;
-const {prismSizes, karmada, paypal} = reference;
-const others = {providerLimits, editions, prismOperations, metal3Setups, metal3ScaleOut, prismSizes, karmada, paypal};
+const {providerLimits, editions, metal3Setups, metal3ScaleOut} = catalog;
+const {tools, reading, diagrams, nkpFeatures} = reference;
+const others = {...reference, providerLimits, editions, metal3Setups, metal3ScaleOut};
 type Row = {readonly id: string};
 const idsOf = (tables: Readonly<Record<string, readonly Row[]>>) =>
   Object.entries(tables).flatMap(([table, rows]) => rows.map(({id}) => `${table}/${id}`));
@@ -30,7 +30,7 @@ test.each(lists)("%s: every item is there, or corrected", (title, items) => {
 
 test("a row that a correction of the list is about names that correction", () => {
   const rows = new Map<string, readonly string[]>(
-    Object.entries({...operations, providerLimits}).flatMap(([table, all]) =>
+    Object.entries({...operations, providerLimits, tools, reading, diagrams, nkpFeatures}).flatMap(([table, all]) =>
       all.map(
         (row: {id: string; correction?: readonly string[]}) => [`${table}/${row.id}`, row.correction ?? []] as const
       )

@@ -3,11 +3,11 @@
 import {writeFileSync} from "node:fs";
 import {cpus} from "node:os";
 import {sum} from "d3";
-import type {CapiFigure} from "../../src/lib/catalog/demand-schemas.js";
 import type {Laboratory} from "./cluster-api.js";
 import type {EtcdPair} from "./etcd.js";
 import type {ServerProcess} from "./processes.js";
 import {metricsAt, parseMetrics, processMemory, processTime, type Sample, sumOf} from "./readings.js";
+import type {CapiFigure} from "./schemas.js";
 
 export type Figure = Pick<CapiFigure, "of" | "quantity" | "value" | "unit">;
 

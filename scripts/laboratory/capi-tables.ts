@@ -4,17 +4,10 @@ import {existsSync, mkdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {csvFormat, csvParse, sum} from "d3";
 import type {z} from "zod";
-import {
-  type CapiFigure,
-  type CapiObjects,
-  type CapiRun,
-  capiFigureRow,
-  capiObjectsRow,
-  capiRunRow
-} from "../../src/lib/catalog/demand-schemas.js";
 import {readTable} from "../../src/lib/catalog/read-table.js";
 import {formatPercent, textTable} from "../../src/lib/text/format.js";
 import type {Figure, StoredKind} from "./capi-figures.js";
+import {type CapiFigure, type CapiObjects, type CapiRun, capiFigureRow, capiObjectsRow, capiRunRow} from "./schemas.js";
 
 /** What was measured of one run, before it has its place in the tables. */
 export interface Measured {

@@ -3,7 +3,7 @@ import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
 import {measureCapi} from "../../scripts/laboratory/capi-load.js";
-import {capiFigureRow, capiObjectsRow, capiRunRow} from "../../src/lib/catalog/demand-schemas.js";
+import {capiFigureRow, capiObjectsRow, capiRunRow} from "../../scripts/laboratory/schemas.js";
 import {readTable} from "../../src/lib/catalog/read-table.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-cluster-"));

@@ -1,6 +1,6 @@
 import {max, mean, min, sum as sumUp} from "d3-array";
-import type {CapiFigure, CapiRun} from "../../src/lib/catalog/demand-schemas.js";
-import type {Catalog, Reference} from "../../src/lib/catalog/tables.js";
+import type {CapiFigure, CapiRun} from "../../scripts/laboratory/schemas.js";
+import type {Catalog} from "../../src/lib/catalog/tables.js";
 import {certain, type Estimate, eachLevel} from "../../src/lib/model/estimates.js";
 import {largest, productOf, sum, sumOfProducts} from "../../src/lib/model/sums.js";
 import {plan} from "../../src/lib/plan/plan.js";
@@ -9,6 +9,7 @@ import {restartCalls} from "../../src/lib/sizing/controllers.js";
 import type {Demand} from "../../src/lib/sizing/demand.js";
 import {formatCount} from "../../src/lib/text/format.js";
 import {constant, controllerOf, demandIn, isListed, known, type Measured, predict} from "./measured.js";
+import type {Reference} from "./tables.js";
 
 const MB_PER_GB = 1_000;
 const inMB = {times: 1_073.741824}; // from GiB

@@ -1,9 +1,10 @@
-import type {Catalog, Reference} from "../../src/lib/catalog/tables.js";
+import type {Catalog} from "../../src/lib/catalog/tables.js";
 import {fill} from "../../src/lib/text/fill.js";
 import type {Evidence} from "../../src/lib/verify/evidence.js";
 import {ownCapi} from "./cluster-api.js";
 import {known, type Measured} from "./measured.js";
 import {acm, etcdBenchmark, fieldReports, metal3, ownEtcd, ownPrometheus, prometheusHosts} from "./systems.js";
+import type {Reference} from "./tables.js";
 
 const systems = [ownCapi, metal3, ownEtcd, ownPrometheus, acm, prometheusHosts, etcdBenchmark, fieldReports];
 

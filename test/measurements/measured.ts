@@ -1,4 +1,4 @@
-import type {Catalog, Reference} from "../../src/lib/catalog/tables.js";
+import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {Manager} from "../../src/lib/catalog/vocabulary.js";
 import {certain, type Estimate, eachLevel} from "../../src/lib/model/estimates.js";
 import type {Rule} from "../../src/lib/model/formula.js";
@@ -6,6 +6,7 @@ import type {Plan} from "../../src/lib/plan/plan.js";
 import {constantRowOf} from "../../src/lib/sizing/context.js";
 import type {Demand} from "../../src/lib/sizing/demand.js";
 import type {Fillings} from "../../src/lib/text/fill.js";
+import type {Reference} from "./tables.js";
 
 /** A figure of a system, and what the model says of it. */
 export interface Measured {

@@ -1,6 +1,5 @@
 import {extent, sum} from "d3-array";
-import type {FieldReport} from "../../src/lib/catalog/reference-schemas.js";
-import type {Catalog, Reference} from "../../src/lib/catalog/tables.js";
+import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {Manager, OperatorId} from "../../src/lib/catalog/vocabulary.js";
 import {certain, type Estimate} from "../../src/lib/model/estimates.js";
 import {productOf} from "../../src/lib/model/sums.js";
@@ -11,6 +10,7 @@ import {limitRowOf} from "../../src/lib/sizing/context.js";
 import {type Demand, etcdMemory, memoryForSeries, samplesGB} from "../../src/lib/sizing/demand.js";
 import {formatCount, formatNumber, formatSpan} from "../../src/lib/text/format.js";
 import {constant, controllerOf, demandIn, known, type Measured, predict} from "./measured.js";
+import type {FieldReport, Reference} from "./tables.js";
 
 const MIB_PER_GIB = 1_024;
 const MB_PER_MIB = 1.048576;

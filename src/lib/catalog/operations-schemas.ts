@@ -87,33 +87,6 @@ export const providerLimitRow = correctedRow({
   advice: text
 });
 
-/** A tool for fleets, for federation or for tests, with the largest use that is known of it. */
-export const toolRow = correctedRow({
-  tool: text,
-  use: oneOf(["fleet", "federation", "test"]),
-  purpose: text,
-  scale: text,
-  note,
-  url: orNull(z.url({error: "must be an address"}))
-});
-
-export const nkpFeatureRow = correctedRow({feature: text, effect: text, check: text});
-
-/** A diagram of a guide, and the page of the workbook that shows the same for a plan. */
-export const diagramRow = correctedRow({
-  diagram: text,
-  shows: text,
-  place: text,
-  placeName: text
-});
-
-export const readingRow = correctedRow({
-  title: text,
-  topic: oneOf(["case study", "issue", "documentation", "repository"]),
-  found: text,
-  url: z.url({error: "must be an address"})
-});
-
 export type StepRow = z.infer<typeof stepRow>;
 export type AlertRow = z.infer<typeof alertRow>;
 export type ProviderLimitRow = z.infer<typeof providerLimitRow>;

@@ -6,7 +6,6 @@ import {
   oneOf,
   orNull,
   quantity,
-  signed,
   someOf,
   sourcedRow,
   text,
@@ -130,27 +129,6 @@ export const rungRow = sourcedRow({
   controllerMemoryGiB: wholeNumber
 });
 
-export const beyondRow = sourcedRow({
-  clusters: wholeNumber,
-  machines: wholeNumber,
-  etcd: text,
-  apiServer: text,
-  controllers: text
-});
-
-export const etcdHardwareRow = sourcedRow({
-  clustersFrom: wholeNumber,
-  clustersBelow: orNull(wholeNumber),
-  membersLow: orNull(wholeNumber),
-  membersHigh: orNull(wholeNumber),
-  vcpu: wholeNumber,
-  memoryGiB: wholeNumber,
-  storageGB: wholeNumber,
-  disk: text,
-  printedMembers: text,
-  correction: note
-});
-
 export const storagePerformanceRow = sourcedRow({
   clustersFrom: wholeNumber,
   clustersBelow: orNull(wholeNumber),
@@ -168,29 +146,6 @@ export const prismSizeRow = sourcedRow({
   vmsTo: orNull(wholeNumber),
   printed: text
 });
-
-export const prismOperationRow = sourcedRow({
-  operation: text,
-  secondsLow: wholeNumber,
-  secondsHigh: wholeNumber,
-  concurrencyLow: orNull(wholeNumber),
-  concurrencyHigh: orNull(wholeNumber),
-  advice: text
-});
-
-export const karmadaRow = sourcedRow({
-  metric: text,
-  target: wholeNumber,
-  unit: text,
-  printed: text,
-  meaning: text,
-  correction: note
-});
-
-export const paypalRow = sourcedRow({bottleneck: text, fix: text, correction: note});
-
-/** The words of a measured figure that the model predicts, with places; `shown` figures are no checks. */
-export const figureRow = z.strictObject({id: text, system: text, what: text, unit: note, shown: yesNo, note});
 
 /** Measured rows that nothing predicts: `rows` are ids of a table in which * stands for anything, none where only a part of compared rows is meant. */
 export const notPredictedRow = z.strictObject({id: text, table: text, rows: ids, system: text, what: text, why: text});
@@ -231,16 +186,6 @@ export const clusterctlRow = sourcedRow({
   date,
   reviewBy: date,
   why: text
-});
-
-export const regionLatencyRow = sourcedRow({
-  from: text,
-  fromLatitude: signed,
-  fromLongitude: signed,
-  to: text,
-  toLatitude: signed,
-  toLongitude: signed,
-  rttMs: quantity
 });
 
 export type ClusterctlRow = z.infer<typeof clusterctlRow>;

@@ -5,6 +5,7 @@ import * as operations from "./operations-schemas.js";
 import * as platform from "./platform-schemas.js";
 import type {CloudProvider, PriceBook} from "./price-books.js";
 import type {ShapeRow} from "./price-schemas.js";
+import {anyRow, quotedRow} from "./read-table.js";
 import * as reference from "./reference-schemas.js";
 import * as guide from "./schemas.js";
 
@@ -19,7 +20,6 @@ export const modelTables = {
   settings: table("guide/settings.csv", guide.settingRow),
   editions: table("guide/editions.csv", guide.editionRow),
   ladder: table("ladder/control-plane.csv", guide.rungRow),
-  etcdHardware: table("ladder/etcd-hardware.csv", guide.etcdHardwareRow),
   storagePerformance: table("ladder/storage-performance.csv", guide.storagePerformanceRow),
   targets: table("upstream/targets.csv", guide.settingRow),
   rules: table("rules.csv", guide.ruleRow),
@@ -27,7 +27,6 @@ export const modelTables = {
   cachedKinds: table("demand/cached-kinds.csv", demand.cachedKindRow),
   seriesPerObject: table("demand/series-per-object.csv", demand.seriesRow),
   diskWrites: table("demand/disk-writes.csv", demand.diskWritesRow),
-  creationWrites: table("demand/creation-writes.csv", demand.creationWritesRow),
   hostedFlavours: table("demand/hosted-control-planes.csv", demand.hostedRow),
   tenants: table("demand/tenants.csv", demand.tenantRow),
   platforms: table("platform/platforms.csv", platform.platformRow),
@@ -45,8 +44,6 @@ export const modelTables = {
   capiDefaults: table("capi/flag-defaults.csv", reference.capiDefaultRow),
   capiVersions: table("capi/versions.csv", reference.capiVersionRow),
   capiContracts: table("capi/contracts.csv", reference.capiContractRow),
-  otherSystems: table("measurements/other-systems.csv", reference.otherSystemRow),
-  prismOperations: table("guide/prism-central-operations.csv", guide.prismOperationRow),
   rolloutConstants: table("rollout/constants.csv", demand.constantRow),
   rolloutBatches: table("rollout/batches.csv", guide.batchRow),
   rolloutChecks: table("rollout/checks.csv", guide.checkRow),
@@ -59,37 +56,50 @@ export const modelTables = {
   sentences: table("text/sentences.csv", guide.sentenceRow)
 };
 
+/** The tables of which no code reads a column: they are shown as they are, and tests hold the model against them. */
+const shownTables = {
+  inMemoryProvider: table("capi/in-memory-provider.csv", quotedRow),
+  creationWrites: table("demand/creation-writes.csv", quotedRow),
+  karmada: table("guide/karmada.csv", quotedRow),
+  paypal: table("guide/paypal.csv", quotedRow),
+  prismOperations: table("guide/prism-central-operations.csv", quotedRow),
+  ladderBeyond: table("ladder/beyond.csv", quotedRow),
+  etcdHardware: table("ladder/etcd-hardware.csv", quotedRow),
+  regionLatency: table("layouts/region-latency.csv", quotedRow),
+  acmHub: table("measurements/acm-hub.csv", quotedRow),
+  capiFigures: table("measurements/capi-figures.csv", anyRow),
+  capiObjects: table("measurements/capi-objects.csv", anyRow),
+  capiRuns: table("measurements/capi-runs.csv", quotedRow),
+  etcdBenchmarks: table("measurements/etcd-benchmarks.csv", quotedRow),
+  etcdLoad: table("measurements/etcd-load.csv", quotedRow),
+  fieldReports: table("measurements/field-reports.csv", quotedRow),
+  hostedControlPlanes: table("measurements/hosted-control-planes.csv", quotedRow),
+  hubDatabase: table("measurements/hub-database.csv", quotedRow),
+  metal3Idle: table("measurements/metal3-idle.csv", quotedRow),
+  openshiftNodes: table("measurements/openshift-nodes.csv", quotedRow),
+  otherSystems: table("measurements/other-systems.csv", quotedRow),
+  prometheusHosts: table("measurements/prometheus-hosts.csv", quotedRow),
+  prometheusLoad: table("measurements/prometheus-load.csv", quotedRow),
+  diagrams: table("operations/diagrams.csv", quotedRow),
+  nkpFeatures: table("operations/nkp-features.csv", quotedRow),
+  reading: table("operations/reading.csv", quotedRow),
+  tools: table("operations/tools.csv", quotedRow),
+  figures: table("text/figures.csv", anyRow),
+  kep95: table("upstream/kep-95.csv", quotedRow),
+  lokiSizes: table("upstream/loki-sizes.csv", quotedRow),
+  prometheusGuidance: table("upstream/prometheus-guidance.csv", quotedRow),
+  thanosGuidance: table("upstream/thanos-guidance.csv", quotedRow)
+};
+
 /** The tables that are only shown, that explain why another figure is used, or that the model of one page needs. */
 export const referenceTables = {
+  ...shownTables,
   corrections: table("corrections.yaml", guide.correctionRow),
-  ladderBeyond: table("ladder/beyond.csv", guide.beyondRow),
   prismSizes: table("guide/prism-central-sizes.csv", guide.prismSizeRow),
-  karmada: table("guide/karmada.csv", guide.karmadaRow),
-  paypal: table("guide/paypal.csv", guide.paypalRow),
   kubernetesThresholds: table("upstream/kubernetes-thresholds.csv", reference.thresholdRow),
-  kep95: table("upstream/kep-95.csv", reference.kep95Row),
-  lokiSizes: table("upstream/loki-sizes.csv", reference.lokiSizeRow),
-  thanosGuidance: table("upstream/thanos-guidance.csv", reference.guidanceRow),
-  prometheusGuidance: table("upstream/prometheus-guidance.csv", reference.guidanceRow),
-  inMemoryProvider: table("capi/in-memory-provider.csv", reference.inMemoryProviderRow),
-  metal3Idle: table("measurements/metal3-idle.csv", reference.podUseRow),
-  acmHub: table("measurements/acm-hub.csv", reference.hubUseRow),
-  hubDatabase: table("measurements/hub-database.csv", reference.hubDatabaseRow),
-  hostedControlPlanes: table("measurements/hosted-control-planes.csv", reference.hostedControlPlaneRow),
-  openshiftNodes: table("measurements/openshift-nodes.csv", reference.openshiftNodeRow),
-  prometheusHosts: table("measurements/prometheus-hosts.csv", reference.prometheusHostRow),
-  fieldReports: table("measurements/field-reports.csv", reference.fieldReportRow),
-  etcdBenchmarks: table("measurements/etcd-benchmarks.csv", reference.etcdBenchmarkRow),
-  etcdLoad: table("measurements/etcd-load.csv", demand.etcdLoadRow),
-  capiRuns: table("measurements/capi-runs.csv", demand.capiRunRow),
-  capiFigures: table("measurements/capi-figures.csv", demand.capiFigureRow),
-  capiObjects: table("measurements/capi-objects.csv", demand.capiObjectsRow),
-  regionLatency: table("layouts/region-latency.csv", guide.regionLatencyRow),
-  prometheusLoad: table("measurements/prometheus-load.csv", demand.prometheusLoadRow),
   workloadConstants: table("workload/constants.csv", demand.constantRow),
   workloadPractices: table("workload/practices.csv", guide.practiceRow),
-  notPredicted: table("not-predicted.csv", guide.notPredictedRow),
-  figures: table("text/figures.csv", guide.figureRow)
+  notPredicted: table("not-predicted.csv", guide.notPredictedRow)
 };
 
 /** The tables that configuration is generated from; only the pages that do so load them. */
@@ -129,11 +139,7 @@ export const operationsTables = {
   alerts: table("operations/alerts.yaml", operations.alertRow),
   queries: table("operations/queries.yaml", operations.queryRow),
   troubleshooting: table("operations/troubleshooting.yaml", operations.troubleRow),
-  knownFixes: table("operations/known-fixes.csv", operations.fixRow),
-  tools: table("operations/tools.csv", operations.toolRow),
-  nkpFeatures: table("operations/nkp-features.csv", operations.nkpFeatureRow),
-  diagrams: table("operations/diagrams.csv", operations.diagramRow),
-  reading: table("operations/reading.csv", operations.readingRow)
+  knownFixes: table("operations/known-fixes.csv", operations.fixRow)
 };
 
 export type LargestInstance = Pick<ShapeRow, "id" | "vcpu" | "memoryGiB" | "source" | "section" | "kind"> & {
@@ -243,7 +249,5 @@ export type ConfigTables = Tables<typeof configTables> & {
 };
 export type Operations = Tables<typeof operationsTables>;
 
-export interface OperationsPage extends Operations, Pick<Reference, "prismSizes" | "karmada" | "paypal"> {
-  /** Titles of the corrections that its rows name, by id. */
-  readonly correctionTitles: Readonly<Record<string, string>>;
-}
+/** What the operations page loads, so that it needs no other table of the reference. */
+export type OperationsPage = Operations & Pick<Reference, "prismSizes">;

@@ -41,8 +41,6 @@ export const productOf = formulaOf((...terms) => terms.join(" × "));
 
 export const differenceOf = formula("max(0, {whole} − {part})");
 
-export const quotient = formula("{total} / {parts}");
-
 export const difference = formula("{whole} − {part}");
 
 /** Any load above nothing takes one, however small. */

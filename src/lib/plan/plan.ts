@@ -14,7 +14,6 @@ import type {Demand} from "../sizing/demand.js";
 import {figuresOf, largestPart} from "../sizing/figures.js";
 import {type Column, eachColumn, rungAt} from "../sizing/guide.js";
 import {managersIn, quotasOf} from "../sizing/quotas.js";
-import {formatCount} from "../text/format.js";
 import {noticesOf, warningsFirst} from "./notices.js";
 import type {Plan, PlanValues} from "./values.js";
 
@@ -88,11 +87,6 @@ export function hardwareOf({bought, totals}: Pick<Plan, "bought" | "totals">): P
 
 export function hostsOf(bought: Plan["bought"]): Range | undefined {
   return bought?.orders.find(({id}) => id === "host")?.count;
-}
-
-/** What carries the virtual machines of own hardware, for a place beside their number: "on 4 hosts"; "" in clouds. */
-export function onHosts({hosts}: Pick<PlannedHardware, "hosts">): string {
-  return hosts ? `on ${formatCount(hosts.plan, "hosts")}` : "";
 }
 
 function pathsIn(place: string, nodes: string): PlannedHardware["paths"] {

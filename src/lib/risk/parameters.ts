@@ -203,12 +203,3 @@ function inputParameters(scenario: Scenario, marks: UserSpreads): Parameter[] {
 export function planValue({spread}: Parameter): number {
   return middleOf(spread);
 }
-
-/** In the order in which they are listed: one's own first. */
-export const kindNames: Readonly<Record<ParameterKind, string>> = {
-  input: "Inputs of the scenario",
-  guide: "Ranges of the guide",
-  price: "Prices",
-  constant: "Constants of the demand",
-  growth: "How the fleet grows"
-};
