@@ -2,12 +2,13 @@ import type {Catalog} from "../catalog/tables.js";
 import {growthCsv, growthJson, growthRiskText, growthText, paymentsCsv, purchasesCsv} from "../export/growth.js";
 import type {Milestone} from "../growth/dates.js";
 import type {GrowthInput, GrowthKey} from "../growth/fields.js";
-import {fromFirstMilestone, type Growth} from "../growth/fleet.js";
+import {fromFirstMilestone, type Growth, isGrowing} from "../growth/fleet.js";
 import {type GrowthAhead, growthOf} from "../growth/growth.js";
 import {formatGrowth, growthProblem, parseGrowthFile} from "../growth/input.js";
 import type {GrowthMonth} from "../growth/inventory.js";
 import {withIdleCost} from "../growth/limits.js";
 import {milestonesForm, readMilestones} from "../growth/milestones-table.js";
+import {isInClass} from "../plan/capacity.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {type GrowthRisk, growthParameters} from "../risk/growth-chances.js";
 import {growthRisk} from "../risk/growth-risk.js";
@@ -17,7 +18,6 @@ import {formatLink, withPageParameters} from "../scenario/link.js";
 import {limitUsed} from "../sizing/limits.js";
 import {quotasOver} from "../sizing/quotas.js";
 import {formatList} from "../text/format.js";
-import {isInClass} from "../whatif/capacity.js";
 import type {Command, FailOn} from "./arguments.js";
 import {type GrowArguments, growFlagOf, reading} from "./command-arguments.js";
 import {costProblem, obstacleProblem, quotaProblems, rejectWrongSpread} from "./exit-codes.js";
@@ -162,7 +162,7 @@ export async function sayOfNodes(
   planned: Plan,
   catalog: Catalog,
   {say, today}: Pick<Files, "say" | "today">,
-  ahead = planned.scenario.to === "none" ? undefined : growthOf(planned.scenario, {}, catalog, today)
+  ahead = isGrowing(planned.scenario) ? growthOf(planned.scenario, {}, catalog, today) : undefined
 ): Promise<void> {
   if (planned.scenario.ownNodes.controlPlanes === undefined && planned.scenario.ownNodes.workers === undefined) return;
   const {ownNodesAdvice} = await import("../operations/own-nodes.js");

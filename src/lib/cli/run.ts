@@ -8,7 +8,9 @@ import {billCsv, planFileText} from "../export/plan.js";
 import {parametersCsv, riskCsv, riskText, tornadoCsv} from "../export/risk.js";
 import {explanationJson, explanationText, planText} from "../export/terminal.js";
 import {explainWithFailure} from "../failure/failure.js";
+import {isGrowing} from "../growth/fleet.js";
 import {actionText, aheadOf} from "../growth/outlook.js";
+import {isInClass, lastingOf, lastingWords} from "../plan/capacity.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {optionalTiers} from "../plan/tiers.js";
 import {parametersOf} from "../risk/parameters.js";
@@ -22,7 +24,6 @@ import {withOwnBook} from "../scenario/released.js";
 import {bookOfScenario, completeScenario, scenarioProblem} from "../scenario/scenario.js";
 import {limitUsed} from "../sizing/limits.js";
 import {formatList} from "../text/format.js";
-import {isInClass, lastingOf, lastingWords} from "../whatif/capacity.js";
 import type {Command, compareFormats, FailOn} from "./arguments.js";
 import {type RiskArguments, reading} from "./command-arguments.js";
 import {costProblem, obstacleProblem, quotaProblems, rejectUnknownPrice, rejectWrongSpread} from "./exit-codes.js";
@@ -53,8 +54,7 @@ export async function run(typed: Running, catalog: Catalog, files: Files): Promi
   if (command.name === "config") {
     const {config} = await import("./config.js");
     const today = command.today ?? files.today;
-    const isGrowing = typeof input.to === "number";
-    const priced = isGrowing ? await withPrices(input, catalog, books) : catalog;
+    const priced = isGrowing(input) ? await withPrices(input, catalog, books) : catalog;
     const ahead = aheadOf(completeScenario(input, catalog), priced, today);
     return config(
       command,

@@ -24,12 +24,19 @@ export function growthFrom(scenario: Scenario, input: GrowthInput, today: string
 
 export const MOST_MONTHS = growthFields.horizon.max;
 
-/** The settings that `to` and `by` of a scenario stand for: as many clusters more each month until that day. */
-function towards({clusters, to, by}: Scenario, start: string, {horizon}: GrowthSettings) {
+/** Whether a scenario says how its fleet grows. */
+export const isGrowing = ({to = "none", growthPercent = "auto"}: ScenarioInput) =>
+  to !== "none" || growthPercent !== "auto";
+
+/** The settings that a scenario stands for: as many clusters more each month until its day, or else its rate. */
+function towards({clusters, to, by, growthPercent}: Scenario, start: string, {horizon}: GrowthSettings) {
   const months = by === "none" ? horizon : Math.max(1, monthsUntil(by, start));
-  const rate = to === "none" ? {} : linearly((to - clusters) / months);
+  const rate = to === "none" ? yearly(growthPercent) : linearly((to - clusters) / months);
   return {...rate, horizon: Math.min(MOST_MONTHS, months)};
 }
+
+const yearly = (clustersPercent: number | "auto"): Partial<Omit<GrowthSettings, "step">> =>
+  clustersPercent === "auto" ? {} : {mode: "compound", per: "year", clustersPercent};
 
 const linearly = (clustersNumber: number) =>
   ({mode: "linear", per: "month", clustersNumber, machinesNumber: "auto"}) satisfies GrowthInput;

@@ -14,7 +14,7 @@ import type {Fillings} from "../text/fill.js";
 import {formatList} from "../text/format.js";
 import {addDays, addMonths, dateText, dayText} from "./dates.js";
 import type {GrowthInput} from "./fields.js";
-import type {Deadline} from "./fleet.js";
+import {type Deadline, isGrowing} from "./fleet.js";
 import {type GrowthAhead, growthOf} from "./growth.js";
 import {purchaseWords} from "./headline.js";
 import type {GrowthMonth} from "./inventory.js";
@@ -307,7 +307,7 @@ export type Ahead = NonNullable<ReturnType<typeof aheadOf>>;
 
 /** What a plan says of its years, where the scenario or a growth beside it says how many clusters there are to be. */
 export function aheadOf(scenario: Scenario, catalog: Catalog, today: string, growth: GrowthInput = {}) {
-  if (scenario.to === "none" && !Object.keys(growth).length) return undefined;
+  if (!isGrowing(scenario) && !Object.keys(growth).length) return undefined;
   const ahead = growthOf(scenario, growth, catalog, today);
   return {outlook: outlookOf(ahead, catalog), actions: actionsOf(ahead, catalog)};
 }

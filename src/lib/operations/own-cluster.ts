@@ -9,6 +9,7 @@ import {defaultOf} from "../config/flags.js";
 import {supportOf, versionsFor} from "../config/versions.js";
 import {rowById} from "../model/rows.js";
 import {say} from "../model/say.js";
+import type {nodesNeeded} from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
 import {capiVersions} from "../scenario/fields.js";
 import {componentOf} from "../sizing/controllers.js";
@@ -17,7 +18,7 @@ import {PLATFORMS} from "../sizing/platform.js";
 import {nodeFigures, type OwnCluster, type OwnManager} from "../verify/cluster.js";
 import type {VerifyTexts} from "../verify/tables.js";
 import {etcdMends} from "./own-etcd.js";
-import {type nodesNeeded, nodesVerdict, quotaWords} from "./own-nodes.js";
+import {nodesVerdict, quotaWords} from "./own-nodes.js";
 
 /** Something of a running management cluster that has to change, with the setting and the command that change it. */
 export interface Mend {

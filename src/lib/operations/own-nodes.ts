@@ -4,11 +4,11 @@ import {dateText} from "../growth/dates.js";
 import type {GrowthAhead} from "../growth/growth.js";
 import {ruleRow} from "../model/rows.js";
 import {say} from "../model/say.js";
+import {capacityOfNodes, type HardwareCapacity, nodesNeeded} from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
 import {limitName} from "../sizing/limits.js";
 import {type OwnNodes, ownNodesOf, rowOf} from "../sizing/own-nodes.js";
 import {formatPercent} from "../text/format.js";
-import {amountAsked, capacityOfNodes, type HardwareCapacity, lacks, limitsOnHardware} from "../whatif/capacity.js";
 
 /** Whether the nodes that a scenario says one has are enough, and until when, and what to do if not. */
 export function ownNodesAdvice(plan: Plan, catalog: Catalog, months?: GrowthAhead["months"]) {
@@ -43,35 +43,6 @@ export function nodesVerdict(
   if (carried.lack?.nodes === "others") needed.reverse(); // what is short first comes first
   const sentence = quotaWords(plan, catalog) + enoughWords(nodes, carried, plan, until, catalog);
   return {enough, clusters: carried.clusters, until, needed, sentence};
-}
-
-/** The nodes that carry a plan's fleet, for those that do not: more workers like one's own, or a larger control plane. */
-export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalog: Catalog) {
-  const hardware = {managementClusters: 1, rows: nodes.map(rowOf)};
-  const {clusters} = scenario;
-  const over = limitsOnHardware(scenario, hardware, clusters, catalog).filter(({status}) => status === "over");
-  const usual = {vcpu: ruleRow(catalog, "worker-vcpu").value, memoryGiB: ruleRow(catalog, "worker-memory").value};
-  const none = nodes.some(({role}) => role === "worker")
-    ? []
-    : [{...usual, role: "worker", nodes: 0, storageGB: 0} as const];
-  return [...nodes, ...none].flatMap((own) => {
-    const isWorker = own.role === "worker";
-    const lacking = lacks.filter((lack) => (lack.nodes === "others") === isWorker);
-    const sizes = lacking.map((lack) => {
-      const asked = amountAsked(scenario, hardware, lack, catalog);
-      const all = asked(clusters);
-      const isShort = all > asked(1) || over.some(({id}) => id === lack.limit); // no plan has less
-      return {size: Math.max(own[lack.of], Math.ceil(all / own.nodes)), count: isShort ? all / own[lack.of] : 0};
-    });
-    const count = Math.ceil(Math.max(...sizes.map((one) => one.count)));
-    if (count <= own.nodes) return [];
-    const [vcpu = 0, memoryGiB = 0] = sizes.map(({size}) => size);
-    const needed = {...own, ...(isWorker ? {nodes: count} : {vcpu, memoryGiB})};
-    const from = `${own.vcpu} vCPU and ${own.memoryGiB} GiB`;
-    const told = {...needed, from, more: needed.nodes - own.nodes, isMore: own.nodes > 0};
-    const [what, why] = [say(catalog, `nodes/${own.role}`, told), say(catalog, "reason/start", {clusters})];
-    return [{own, needed, what, why}];
-  });
 }
 
 function enoughWords(

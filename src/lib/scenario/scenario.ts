@@ -44,12 +44,14 @@ function choicesOf({
   capiVersion,
   priceBook,
   hosts,
-  ownHosts
+  ownHosts,
+  free = {}
 }: ScenarioInput) {
+  const hasHosts = onOwnHosts.includes(provider) || ownHosts?.hosts || Object.keys(free).length;
   return {
     capiVersion: !capiVersion || capiVersion === "auto" ? capiFor(provider, providerVersion) : capiVersion,
     priceBook: !priceBook || priceBook === "auto" ? bookOf(provider) : priceBook,
-    hosts: !hosts || hosts === "auto" ? (onOwnHosts.includes(provider) || ownHosts?.hosts ? "existing" : "new") : hosts
+    hosts: !hosts || hosts === "auto" ? (hasHosts ? "existing" : "new") : hosts
   } satisfies Pick<Scenario, (typeof derivedChoices)[number]>;
 }
 
@@ -96,7 +98,9 @@ export function scenarioProblem(input: ScenarioInput): FieldProblem | undefined 
   );
 }
 
-function ownHostsProblem({ownHosts = {}}: ScenarioInput): FieldProblem | undefined {
+function ownHostsProblem({ownHosts = {}, free = {}}: ScenarioInput): FieldProblem | undefined {
+  if (free.hosts !== undefined && (free.hosts < 1 || !Number.isInteger(free.hosts)))
+    return {field: "free", message: `must be on a whole number of hosts from 1, got ${free.hosts}`};
   const {hosts = 0, usedPercent = 0} = ownHosts;
   if (Object.keys(ownHosts).length && (hosts < 1 || !Number.isInteger(hosts)))
     return {field: "ownHosts", message: `must say how many hosts there are, a whole number from 1, got ${hosts}`};

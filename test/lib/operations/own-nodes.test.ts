@@ -1,5 +1,6 @@
 import {expect, test} from "vitest";
-import {nodesNeeded, nodesVerdict, ownNodesAdvice} from "../../../src/lib/operations/own-nodes.js";
+import {nodesVerdict, ownNodesAdvice} from "../../../src/lib/operations/own-nodes.js";
+import {nodesNeeded} from "../../../src/lib/plan/capacity.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {overviewOf} from "../../../src/lib/risk/overview.js";
 import {type OwnNodes, ownNodesOf} from "../../../src/lib/sizing/own-nodes.js";

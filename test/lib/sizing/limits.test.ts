@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {limitClasses} from "../../../src/lib/catalog/vocabulary.js";
+import {capacityOfHardware, isInClass, limitsOnHardware} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {capacityOfHardware, isInClass, limitsOnHardware} from "../../../src/lib/whatif/capacity.js";
 import {catalog} from "../../library.js";
 import {fleet, scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";

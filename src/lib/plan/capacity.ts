@@ -2,9 +2,9 @@ import {bisector, range, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import type {SizedRow} from "../model/bill.js";
+import {ruleRow} from "../model/rows.js";
 import {say} from "../model/say.js";
 import {inNumbers, type Numbers} from "../model/value.js";
-import {hardwareOf, type Plan, type PlannedHardware, plan} from "../plan/plan.js";
 import {fields, type Scenario} from "../scenario/fields.js";
 import {contextOf, type Part} from "../sizing/context.js";
 import {demandOf} from "../sizing/demand.js";
@@ -13,7 +13,8 @@ import {ownNodes} from "../sizing/hardware.js";
 import {usesOf} from "../sizing/limit-use.js";
 import {type Limit, limitsOf, withFixedNodes} from "../sizing/limits.js";
 import {atClusters, type Management, manage, partsOf} from "../sizing/management.js";
-import {firstPast} from "./cluster-counts.js";
+import {type OwnNodes, rowOf} from "../sizing/own-nodes.js";
+import {hardwareOf, type Plan, type PlannedHardware, plan} from "./plan.js";
 
 /** How many clusters fit, and what stops the next one; without a limit there is no end within what can be planned. */
 interface Capacity {
@@ -83,6 +84,17 @@ function differentParts(
   });
 }
 
+/** The smallest number above `low` that is past a border, as `high` is; none beyond the border lies before it again. */
+export function firstPast(low: number, high: number, isPast: (clusters: number) => boolean): number {
+  let [before, past] = [low, high];
+  while (past - before > 1) {
+    const middle = Math.floor((before + past) / 2);
+    if (isPast(middle)) past = middle;
+    else before = middle;
+  }
+  return past;
+}
+
 function search(scenario: Scenario, limitsFor: (clusters: number) => readonly Limit[]): Capacity {
   const overAt = (clusters: number) => limitsFor(clusters).find(({utilisation}) => utilisation > 1);
   const machinesAt = (clusters: number) => (clusters ? atClusters(scenario, clusters).machines : 0);
@@ -136,6 +148,35 @@ export function amountAsked(scenario: Scenario, {managementClusters, rows}: Hard
       managementCluster === ladder.largestManagementCluster && instances === undefined;
     return total(bill.filter(isAsked), lack);
   };
+}
+
+/** The nodes that carry a plan's fleet, for those that do not: more workers like one's own, or a larger control plane. */
+export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalog: Catalog) {
+  const hardware = {managementClusters: 1, rows: nodes.map(rowOf)};
+  const {clusters} = scenario;
+  const over = limitsOnHardware(scenario, hardware, clusters, catalog).filter(({status}) => status === "over");
+  const usual = {vcpu: ruleRow(catalog, "worker-vcpu").value, memoryGiB: ruleRow(catalog, "worker-memory").value};
+  const none = nodes.some(({role}) => role === "worker")
+    ? []
+    : [{...usual, role: "worker", nodes: 0, storageGB: 0} as const];
+  return [...nodes, ...none].flatMap((own) => {
+    const isWorker = own.role === "worker";
+    const lacking = lacks.filter((lack) => (lack.nodes === "others") === isWorker);
+    const sizes = lacking.map((lack) => {
+      const asked = amountAsked(scenario, hardware, lack, catalog);
+      const all = asked(clusters);
+      const isShort = all > asked(1) || over.some(({id}) => id === lack.limit); // no plan has less
+      return {size: Math.max(own[lack.of], Math.ceil(all / own.nodes)), count: isShort ? all / own[lack.of] : 0};
+    });
+    const count = Math.ceil(Math.max(...sizes.map((one) => one.count)));
+    if (count <= own.nodes) return [];
+    const [vcpu = 0, memoryGiB = 0] = sizes.map(({size}) => size);
+    const needed = {...own, ...(isWorker ? {nodes: count} : {vcpu, memoryGiB})};
+    const from = `${own.vcpu} vCPU and ${own.memoryGiB} GiB`;
+    const told = {...needed, from, more: needed.nodes - own.nodes, isMore: own.nodes > 0};
+    const [what, why] = [say(catalog, `nodes/${own.role}`, told), say(catalog, "reason/start", {clusters})];
+    return [{own, needed, what, why}];
+  });
 }
 
 const usualWorker = {vcpu: "worker-vcpu", memoryGiB: "worker-memory"} as const;

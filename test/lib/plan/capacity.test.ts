@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
+import {capacityOfNodes, capacityReached} from "../../../src/lib/plan/capacity.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {capacityOfNodes, capacityReached} from "../../../src/lib/whatif/capacity.js";
 import {catalog} from "../../library.js";
 
 const fleets: readonly (readonly [string, ScenarioInput])[] = [
