@@ -104,6 +104,7 @@ const details = fc.record(
     architecture: fc.constantFrom("x86" as const, "arm" as const, "any" as const),
     managedControlPlane: fc.boolean(),
     prices: fc.constantFrom({}, {"onprem/server-usd": 30_000, "aws/us-east-1/m6i.4xlarge/on-demand": 0.7}),
+    oneTimeCosts: fc.constantFrom({}, {}, {network: 9_000.5, installation: 0}),
     ownCosts: fc.constantFrom({}, {staff: 12_000.5, licences: 0})
   },
   {requiredKeys: []}

@@ -24,7 +24,7 @@ interface AmountOptions {
 /** A box for one amount of the scenario: a price, or a cost of one's own. An empty box takes it back. */
 export function amountBox(
   input: ScenarioInput,
-  key: "prices" | "ownCosts",
+  key: "prices" | "ownCosts" | "oneTimeCosts",
   id: string,
   label: string,
   {unit, placeholder = "none", doubt}: AmountOptions

@@ -51,6 +51,12 @@ export function overview(input: ScenarioInput, growth: string, today: string): P
   return ask(planner, input, {about: "overview", growth, today}) as Promise<Overview>;
 }
 
+/** What is paid for a fleet and when, worked out in the same way. */
+export function paymentsAhead(input: ScenarioInput, growth: string, today: string): Promise<Answers["money"]> {
+  planner ??= open();
+  return ask(planner, input, {about: "money", growth, today}) as Promise<Answers["money"]>;
+}
+
 function open(): Worker {
   const opened = new Worker(import.meta.resolve("./draws-worker.js"), {type: "module"});
   opened.postMessage(addresses satisfies ToDraws);

@@ -10,6 +10,22 @@ export function save(name: string, content: BlobPart, type = ""): void {
   setTimeout(() => URL.revokeObjectURL(url), REVOKE_MS);
 }
 
+/** One button with the files under it: `downloads(download("Bill (CSV)", …), download("Plan (JSON)", …))`. */
+export function downloads(...files: readonly HTMLElement[]): HTMLElement {
+  const menu = html<HTMLDetailsElement>`<details class="downloads"><summary>Download</summary><div>${files}</div></details>`;
+  const close = (event: Event) => {
+    const isEscape = event instanceof KeyboardEvent && event.key === "Escape";
+    if (isEscape) menu.querySelector("summary")?.focus();
+    if (isEscape || !event.composedPath().includes(menu)) menu.open = false;
+  };
+  menu.addEventListener("toggle", () => {
+    for (const type of ["pointerdown", "keyup"])
+      if (menu.open) addEventListener(type, close);
+      else removeEventListener(type, close);
+  });
+  return menu;
+}
+
 /** "headroom-bill-300-clusters.csv". */
 export function fileName(what: string, {name, clusters}: Pick<Scenario, "name" | "clusters">, ending: string): string {
   const of = (name || `${clusters} clusters`)

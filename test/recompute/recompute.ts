@@ -13,7 +13,11 @@ export function recompute(plan: Plan): Recomputed {
     const cents = toCents(decimal(usd));
     return {lineId: null, kind: "own", region: "global", cents: each(() => cents)};
   });
-  return {entries: [...entries, ...own], unpriced};
+  const once = Object.values(plan.scenario.oneTimeCosts).map((usd): Entry => {
+    const cents = toCents(decimal(usd));
+    return {lineId: null, kind: "own", region: "global", cents: each(() => 0), upfront: each(() => cents)};
+  });
+  return {entries: [...entries, ...own, ...once], unpriced};
 }
 
 type Sums = Record<string, readonly number[]>;

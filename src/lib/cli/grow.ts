@@ -64,7 +64,7 @@ function riskAhead(
 ): GrowthRisk {
   const parameters = [...parametersOf(plan(input, catalog), catalog, {}), ...growthParameters(growth, {})];
   rejectWrongSpread(uncertainty, parameters);
-  const risk = growthRisk(input, growth, catalog, uncertainty);
+  const risk = growthRisk(growth, catalog, uncertainty);
   return {...risk, bands: withIdleCost(risk.bands, months)};
 }
 

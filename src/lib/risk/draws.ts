@@ -16,8 +16,9 @@ import {boundsOf, type Parameter} from "./parameters.js";
 import {pointsOf, quantilesOf, quantilesOfFigure, quantilesOfPrice} from "./spread.js";
 
 export const hardwareKeys = ["nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
-/** What is kept of each draw's plan; USD a month, NaN where no price book is at hand. */
-export const resultKeys = [...hardwareKeys, "managementClusters", "month", "tier"] as const;
+const costKeys = ["month", "upfront", "eachMonth"] as const;
+/** What is kept of each draw's plan; USD are NaN where no price book is at hand. */
+export const resultKeys = [...hardwareKeys, "managementClusters", ...costKeys, "tier"] as const;
 export type ResultKey = (typeof resultKeys)[number];
 
 export interface Draws {
@@ -133,13 +134,13 @@ function recordOf(count: number, {limits}: Catalog) {
   /** Draws whose cost lacks something that has no price. */
   let incomplete = 0;
 
-  const record: TakePlan = ({figures, month, incomplete: lacking}, group, places) => {
+  const record: TakePlan = ({figures, incomplete: lacking, ...usd}, group, places) => {
     const kept = (into: Float64Array, value: Drawn) => keep(into, value, group, places);
     const {totals, management, tier} = figures;
     for (const key of hardwareKeys) kept(results[key], totals[key].plan);
     kept(results.managementClusters, management.clusters);
     kept(results.tier, tierIds.indexOf(tier.id));
-    if (month !== undefined) kept(results.month, month);
+    for (const key of costKeys) kept(results[key], usd[key] ?? Number.NaN);
     for (const name of limitClasses) kept(needed[name], figures.needed[name].managementClusters);
     for (const limit of figures.limits) {
       const column = utilisation.get(limit.id) ?? empty();
@@ -173,6 +174,8 @@ export function figureRun(scenario: Scenario, catalog: Catalog) {
   return {
     figures: {tier, management, totals, limits, needed},
     month: cost?.month.plan,
+    upfront: cost?.upfront.plan,
+    eachMonth: cost?.eachMonth.plan,
     /** Whether something of the bill has no price, so that the cost is too low. */
     incomplete: Boolean(cost?.unpriced.length)
   };

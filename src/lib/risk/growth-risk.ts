@@ -2,7 +2,6 @@ import type {Catalog} from "../catalog/tables.js";
 import {type Growth, growthAt, scenarioAt} from "../growth/fleet.js";
 import type {Band, GrowthBands} from "../growth/limits.js";
 import {plan} from "../plan/plan.js";
-import type {ScenarioInput} from "../scenario/fields.js";
 import {type DrawnPlans, type Draws, drawPlans, type Sample, sampleOf} from "./draws.js";
 import {type GrowthRisk, growthParameters, type LimitChance, ratesOf} from "./growth-chances.js";
 import {type Parameter, parametersOf, type Uncertainty, uncertainOnes} from "./parameters.js";
@@ -11,22 +10,27 @@ import {chanceOf, summaryOf} from "./summary.js";
 /** Months that are drawn at most: those between follow the ones beside them closely. */
 const MOST_MONTHS = 25;
 
-/** A parameter has the same draws in every month: a rate of growth that is high stays high. */
-export function growthRisk(
-  input: ScenarioInput,
+/** The drawn plans of some months. A parameter has the same draws in each: a rate of growth that is high stays high. */
+export function drawnPlansAt(
+  months: readonly number[],
   growth: Growth,
   catalog: Catalog,
   {marks, draws, seed}: Uncertainty
-): GrowthRisk {
-  const months = drawnMonths(growth.settings.horizon);
+): DrawnPlans[] {
   const fleets = fleetSample(growth, catalog, {marks, draws, seed});
-  const plans = months.map((month) => {
-    const scenario = {...input, ...scenarioAt(growth.scenario, growthAt(month, growth))};
+  return months.map((month) => {
+    const scenario = scenarioAt(growth.scenario, growthAt(month, growth));
     const own = parametersOf(plan(scenario, catalog), catalog, marks);
     const others = uncertainOnes(own.filter((parameter) => !isFleetSize(parameter)));
     const sample = sampleOf(others, draws, seed);
     return drawPlans(scenario, catalog, fleets ? withFleet(sample, own, fleets(month)) : sample);
   });
+}
+
+export function growthRisk(growth: Growth, catalog: Catalog, uncertainty: Uncertainty): GrowthRisk {
+  const {draws, seed} = uncertainty;
+  const months = drawnMonths(growth.settings.horizon);
+  const plans = drawnPlansAt(months, growth, catalog, uncertainty);
   const [first] = plans;
   const last = plans.at(-1);
   const moved = last?.results.tier.map((tier, draw) => (tier === first?.results.tier[draw] ? 0 : 1));

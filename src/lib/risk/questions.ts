@@ -1,4 +1,5 @@
 import type {PriceBookId} from "../catalog/price-books.js";
+import type {GrowthAhead} from "../growth/growth.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {formatNumber, formatPercent} from "../text/format.js";
 import type {GrowthRisk} from "./growth-chances.js";
@@ -20,7 +21,7 @@ export type Question =
   | {readonly about: "risk"}
   | {readonly about: "outcome"; readonly outcome: Outcome}
   | ({readonly about: "growth"} & SeenFrom)
-  | ({readonly about: "overview"} & SeenFrom);
+  | ({readonly about: "overview" | "money" | "budget"} & SeenFrom);
 
 /** A growth as a link has it, and the day from which it is seen. */
 interface SeenFrom {
@@ -39,6 +40,8 @@ export interface Answers {
   readonly outcome: ReturnType<typeof outcomeAnswer>;
   readonly growth: GrowthRisk;
   readonly overview: Overview;
+  readonly money: Pick<GrowthAhead, "money" | "payments">;
+  readonly budget: number | undefined;
 }
 
 export interface OutcomeWords {

@@ -1,8 +1,10 @@
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {growthFrom} from "../growth/fleet.js";
+import {growthOf} from "../growth/growth.js";
 import {parseGrowth} from "../growth/input.js";
 import {plan} from "../plan/plan.js";
+import {budgetOf} from "./budget.js";
 import type {GrowthRisk} from "./growth-chances.js";
 import {growthRisk} from "./growth-risk.js";
 import {parseUncertainty} from "./link.js";
@@ -41,9 +43,19 @@ export function riskService(tables: RiskTables): RiskService {
   }
 
   async function answer(setting: RiskSetting, question: Question): Promise<Answers[Subject]> {
-    if (question.about !== "overview") return answerFrom(await drawnFor(setting), question);
-    const {overviewOf} = await import("./overview.js"); // which other pages do not need
-    return overviewOf(setting.input, question.growth, await catalogFor(setting), question.today);
+    if (question.about === "risk" || question.about === "outcome" || question.about === "growth")
+      return answerFrom(await drawnFor(setting), question);
+    const {input, uncertainty} = setting;
+    const catalog = await catalogFor(setting);
+    if (question.about === "overview") {
+      const {overviewOf} = await import("./overview.js"); // which other pages do not need
+      return overviewOf(input, question.growth, catalog, question.today);
+    }
+    const ahead = growthOf(input, parseGrowth(question.growth).input, catalog, question.today);
+    if (question.about === "money") return {money: ahead.money, payments: ahead.payments};
+    const {uncertainty: asked} = parseUncertainty(uncertainty);
+    const {marks} = validSpreads(asked.marks, parametersOf(plan(input, catalog), catalog, {}));
+    return budgetOf(ahead, catalog, {...asked, marks});
   }
 
   return {answer: answer as RiskService["answer"]};
@@ -74,7 +86,7 @@ function draw({input, uncertainty}: RiskSetting, catalog: Catalog) {
   const run = riskOf(input, catalog, {marks, seed: asked.seed, draws: asked.draws});
   let ends: Ends | undefined;
   return {
-    setting: {input, catalog},
+    catalog,
     run,
     ends: () => {
       ends ??= endsOf(input, catalog, run.risk.parameters);
@@ -85,7 +97,10 @@ function draw({input, uncertainty}: RiskSetting, catalog: Catalog) {
   };
 }
 
-function answerFrom(drawn: Drawn, question: Exclude<Question, {about: "overview"}>): Answers[Subject] {
+function answerFrom(
+  drawn: Drawn,
+  question: Extract<Question, {about: "risk" | "outcome" | "growth"}>
+): Answers[Subject] {
   const {run, problems} = drawn;
   switch (question.about) {
     case "risk": {
@@ -102,8 +117,8 @@ function answerFrom(drawn: Drawn, question: Exclude<Question, {about: "overview"
 /** Months take one another's place: fewer draws than of one plan tell as much, since a draw is the same in all of them. */
 const GROWTH_DRAWS = 500;
 
-function growthAnswer({growth, today}: GrowthQuestion, {setting: {input, catalog}, run, marks}: Drawn): GrowthRisk {
+function growthAnswer({growth, today}: GrowthQuestion, {catalog, run, marks}: Drawn): GrowthRisk {
   const from = growthFrom(run.risk.plan.scenario, parseGrowth(growth).input, today);
   const {draws, seed} = run.risk;
-  return growthRisk(input, from, catalog, {marks, seed, draws: Math.min(draws, GROWTH_DRAWS)});
+  return growthRisk(from, catalog, {marks, seed, draws: Math.min(draws, GROWTH_DRAWS)});
 }

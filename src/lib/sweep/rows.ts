@@ -175,7 +175,7 @@ export function planner({prices: _, ...bare}: Catalog, books: PriceBooks): (inpu
   const priced = new Map([...books].map(([id, prices]) => [id, {...bare, prices}]));
   let sized: {readonly key: string; readonly plan: Plan} | undefined;
   return (input) => {
-    const {commitment, architecture, managedControlPlane, prices, ownBook, ownCosts, ...physical} = input;
+    const {commitment, architecture, managedControlPlane, prices, ownBook, ownCosts, oneTimeCosts, ...physical} = input;
     const scenario = completeScenario(input, bare);
     const catalog = priced.get(scenario.priceBook);
     if (!catalog) throw new Error(`price book ${scenario.priceBook} is not loaded`);

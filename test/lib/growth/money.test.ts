@@ -49,3 +49,16 @@ test("the start, all months and what comes later are the total, to the cent, and
   }
   expect(growthOf({clusters: 60}, {}, catalog, TODAY).money).toBeUndefined();
 });
+
+test("one-time costs are paid once at the start, whatever is renewed later, and change no month", async () => {
+  for (const scenario of [...fleets, {clusters: 140, provider: "aws", commitment: "1yr"} as const]) {
+    const priced = await pricedCatalog(bookOfScenario(scenario));
+    const [without, withThem] = [{}, {network: 9_000.5, installation: 1_000}].map(
+      (oneTimeCosts) => growthOf({...scenario, oneTimeCosts}, {}, priced, TODAY).money ?? expect.fail("has prices")
+    );
+    const more = (["atStart", "eachMonth", "allMonths", "later", "total"] as const).map((key) =>
+      Math.round(100 * ((withThem?.[key] ?? 0) - (without?.[key] ?? 0)))
+    );
+    expect(more).toEqual([1_000_050, 0, 0, 0, 1_000_050]);
+  }
+});

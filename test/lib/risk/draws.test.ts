@@ -32,7 +32,7 @@ function expectPlans(input: ScenarioInput, priced: Catalog, marks: UserSpreads, 
 }
 
 function figureOf({totals, management, tier, cost}: Plan, key: (typeof resultKeys)[number]): number {
-  if (key === "month") return cost?.month.plan ?? Number.NaN;
+  if (key === "month" || key === "upfront" || key === "eachMonth") return cost?.[key].plan ?? Number.NaN;
   if (key === "tier") return tierIds.indexOf(tier.id);
   return key === "managementClusters" ? management.clusters : totals[key].plan;
 }

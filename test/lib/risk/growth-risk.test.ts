@@ -17,7 +17,7 @@ test("bands of each drawn month are those of that month's plan", async () => {
   const input = {clusters: 300};
   const growth = growthOf(input, {horizon: 12, per: "month", clustersPercent: 4});
   const uncertainty = {...certainAsData, draws: 200};
-  const {bands, months} = growthRisk(input, growth, priced, uncertainty);
+  const {bands, months} = growthRisk(growth, priced, uncertainty);
   expect(months).toEqual(Array.from({length: 13}, (_, month) => month));
   for (const month of [0, 5, 12]) {
     const fleet = scenarioAt(growth.scenario, growthAt(month, growth));
@@ -36,7 +36,7 @@ test("a rate of 10 to 40 % a year takes the fleet over 12,020 Machine objects as
   const input = {clusters: 400, machines: 9_616, layout: "single"} as const;
   const growth = growthOf(input, {horizon: 24, clustersPercent: 20});
   const marks = {"growth/clustersPercent": {kind: "quantiles", p10: 5, p50: 11.8034, p90: 40} as const};
-  const {over, bands} = growthRisk(input, growth, catalog, {...certainAsData, draws: 400, marks});
+  const {over, bands} = growthRisk(growth, catalog, {...certainAsData, draws: 400, marks});
   const objects = over.find(({id}) => id === "objects-per-type");
   expect(objects?.by.at(-1)?.chance).toBeCloseTo(0.5, 2);
   expect(objects?.by.at(0)?.chance).toBe(0);
@@ -58,7 +58,7 @@ test("what is spent adds up months, and straight lines between those that are dr
   );
   const spentBy = (horizon: number) => {
     const growth = growthOf({clusters: 300}, {horizon, clustersPercent: 0});
-    return growthRisk({clusters: 300}, growth, priced, {...sure, marks}).bands.spent ?? [];
+    return growthRisk(growth, priced, {...sure, marks}).bands.spent ?? [];
   };
   const month = plan({clusters: 300}, priced).cost?.month.plan ?? 0;
   for (const {month: at, p10, p90} of [...spentBy(12), ...spentBy(120)]) {
@@ -71,7 +71,7 @@ test("an uncertain start grows as the plan does, draw by draw", () => {
   const input = {clusters: 100, machines: 2_000};
   const growth = growthOf(input, {horizon: 12, clustersPercent: 100});
   const marks = {"input/clusters": {kind: "pert", low: 100, likely: 100, high: 260} as const};
-  const {otherTier} = growthRisk(input, growth, catalog, {...certainAsData, draws: 300, marks});
+  const {otherTier} = growthRisk(growth, catalog, {...certainAsData, draws: 300, marks});
   // 200 to 520 clusters after a year: all leave the tier of 100 clusters, but those that start above it stay in theirs
   expect(otherTier).toBeGreaterThan(0);
   expect(otherTier).toBeLessThan(1);

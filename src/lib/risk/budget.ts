@@ -1,0 +1,34 @@
+import {max, sum} from "d3-array";
+import type {Catalog} from "../catalog/tables.js";
+import {growthAt, scenarioAt} from "../growth/fleet.js";
+import type {GrowthAhead} from "../growth/growth.js";
+import {plan} from "../plan/plan.js";
+import {toThreeDigits} from "../text/format.js";
+import {drawnPlansAt} from "./growth-risk.js";
+import {certainAsData, type Uncertainty} from "./parameters.js";
+import {summaryOf} from "./summary.js";
+
+/**
+ * USD within which all that is paid stays in nine of ten draws, to three digits and never below the plan's own; undefined
+ * without prices. The fleets of the first and the last day are drawn: in a draw, purchases are as much dearer as the most
+ * that those pay at once, and months as much as theirs together.
+ */
+export function budgetOf(
+  {growth, money}: Pick<GrowthAhead, "growth" | "money">,
+  catalog: Catalog,
+  uncertainty: Uncertainty = certainAsData
+): number | undefined {
+  if (!money) return undefined;
+  const ends = [0, money.months];
+  const drawn = drawnPlansAt(ends, growth, catalog, uncertainty).map(({results}) => results);
+  const planned = ends.map((month) => plan(scenarioAt(growth.scenario, growthAt(month, growth)), catalog).cost);
+  const dearer = (key: "upfront" | "eachMonth" | "month", draw: number, of: (usd: number[]) => number | undefined) =>
+    (of(drawn.map((results) => results[key][draw] ?? 0)) ?? 0) /
+    (of(planned.map((cost) => cost?.[key].plan ?? 0)) || Number.NaN);
+  const totals = Float64Array.from({length: uncertainty.draws}, (_, draw) => {
+    // hosts that are added to those that are there are in no plan's cost: they go with the plan's share of these
+    const purchases = dearer("upfront", draw, max) || dearer("month", draw, max) || 1;
+    return (money.atStart + money.later) * purchases + money.allMonths * (dearer("eachMonth", draw, sum) || 1);
+  });
+  return Math.max(Math.round(money.total), toThreeDigits(summaryOf(totals)?.p90 ?? 0));
+}

@@ -1,0 +1,57 @@
+import {expect, test} from "vitest";
+import {growthOf} from "../../../src/lib/growth/growth.js";
+import {plan} from "../../../src/lib/plan/plan.js";
+import {budgetOf} from "../../../src/lib/risk/budget.js";
+import {certainAsData, parametersOf, type UserSpreads} from "../../../src/lib/risk/parameters.js";
+import {pointsOf} from "../../../src/lib/risk/spread.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
+import {catalog, pricedCatalog} from "../../library.js";
+
+const TODAY = "2026-12-21";
+
+/** The money and the budget of a fleet of which all is sure but what is marked. */
+async function budgetWith(input: ScenarioInput, marked: UserSpreads) {
+  const priced = await pricedCatalog(bookOfScenario(input));
+  const sure = parametersOf(plan(input, priced), priced, {}).flatMap(({id, kind, spread}) => {
+    const [, likely] = pointsOf(spread);
+    return kind === "input" ? [] : [[id, {kind: "pert", low: likely, likely, high: likely}]];
+  });
+  const ahead = growthOf(input, {}, priced, TODAY);
+  const budget = budgetOf(ahead, priced, {...certainAsData, marks: {...Object.fromEntries(sure), ...marked}});
+  return {...(ahead.money ?? expect.fail("there are prices")), budget: budget ?? Number.NaN};
+}
+
+const spread = (p10: number, p50: number, p90: number) => ({kind: "quantiles", p10, p50, p90}) as const;
+
+test("where only the price of servers is unsure, the budget has their P90 and the months as they are", async () => {
+  // the price of this server has its support in it, so that no month depends on it
+  const input = {clusters: 300, provider: "metal3", hosts: "new"} as const;
+  const marks = {"price/onprem/one-socket/server-usd": spread(14_000, 14_700, 15_435)};
+  const {atStart, later, allMonths, budget} = await budgetWith(input, marks);
+  expect(atStart % 14_700).toBe(0);
+  expect(budget / (1.05 * (atStart + later) + allMonths)).toBeCloseTo(1, 2);
+});
+
+test("the years over which servers are paid off change no payment, and so no budget", async () => {
+  const input = {clusters: 300, provider: "metal3", hosts: "new", prices: {"onprem/server-usd": 20_000}} as const;
+  const {total, budget} = await budgetWith(input, {"price/onprem/amortisation-months": spread(40, 60, 80)});
+  expect(budget / total).toBeCloseTo(1, 2);
+});
+
+test("list prices that are a fifth higher at P90 make the budget a fifth higher, with terms and without", async () => {
+  for (const commitment of ["on-demand", "3yr"] as const) {
+    const input = {clusters: 140, provider: "aws", commitment} as const;
+    const {total, budget} = await budgetWith(input, {"price/price-level": spread(0.9, 1, 1.2)});
+    expect(Math.abs(budget / total - 1.2)).toBeLessThan(0.01);
+  }
+});
+
+test("a budget is never below the plan, and there is none without prices", async () => {
+  const {total, budget} = await budgetWith(
+    {clusters: 140, provider: "aws"},
+    {"price/price-level": spread(0.5, 0.6, 0.7)}
+  );
+  expect(budget).toBe(Math.round(total));
+  expect(budgetOf(growthOf({clusters: 60}, {}, catalog, TODAY), catalog)).toBeUndefined();
+});
