@@ -37,7 +37,7 @@
   for: 5m
   severity: warning
   summary: "WAL fsync p99 on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
-  action: The disk is slow or shared. Measure it with fio as etcd writes, and give etcd a disk of its own.
+  action: The disk is slow or shared. Give etcd a disk of its own, and test that with fio before etcd runs on it, never after.
   source: S000
   section: "etcd Alerts (EtcdHighFsyncLatency)"
   kind: published

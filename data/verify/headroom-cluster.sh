@@ -1,9 +1,17 @@
 #!/bin/sh
-# Tells Headroom how large a management cluster of Cluster API is and how full: sh headroom-cluster.sh
+# Tells Headroom how large a management cluster of Cluster API is and how full: sh headroom-cluster.sh [CONTEXT]
 # It needs kubectl and nothing else, reads and never writes, and takes half a minute. Its file headroom-cluster.txt has
 # counts, sizes, versions and numeric flags: no name, no address, no secret.
+# Rights: to get /metrics, and to list nodes, deployments, kubeadmcontrolplanes, pods in kube-system, and nodes and pods
+# of metrics.k8s.io. Without /metrics it lists the types of Cluster API. What it may not read is named and left out.
 # shellcheck disable=SC2016 # the templates are kubectl's
 out=headroom-cluster.txt
+context=${1:-$(kubectl config current-context 2>/dev/null)}
+
+# The same cluster to the end, whatever happens in another terminal.
+kubectl() {
+  command kubectl ${context:+--context "$context"} "$@"
+}
 
 version() {
   kubectl get --raw /version | sed -n 's/.*"gitVersion": *"\(v[0-9.]*\).*/kubernetes \1/p'
@@ -35,7 +43,7 @@ managers() {
     awk '{
       version = match($3, /:v?[0-9]+[.][0-9.]*[0-9]/) ? substr($3, RSTART + 1, RLENGTH - 1) : "unknown"
       line = "manager " $1 " " version " " $2
-      for (i = 4; i <= NF; i++) if ($i ~ /^--[a-z0-9-]+=([0-9.]+(ms|s|m|h)?|true|false)$/ || $i ~ /^--[a-z-]*leader-elect(ion)?$/) line = line " " $i
+      for (i = 4; i <= NF; i++) if ($i ~ /^--[a-z0-9-]+=([0-9]+([.][0-9]+)?(ms|s|m|h)?|true|false)$/ || $i ~ /^--[a-z-]*leader-elect(ion)?$/) line = line " " $i
       print line
     }'
 }
@@ -43,7 +51,7 @@ managers() {
 # Members of an etcd that runs as pods. A managed control plane shows none.
 etcd() {
   kubectl get pods --namespace kube-system --selector component=etcd --output go-template='{{range .items}}{{range .spec.containers}}etcd{{range .command}} {{.}}{{end}}{{range .args}} {{.}}{{end}}{{"\n"}}{{end}}{{end}}' |
-    awk '{line = "etcd"; for (i = 2; i <= NF; i++) if ($i ~ /^--[a-z-]+=[0-9.]+$/) line = line " " $i; print line}'
+    awk '{line = "etcd"; for (i = 2; i <= NF; i++) if ($i ~ /^--[a-z-]+=[0-9]+$/) line = line " " $i; print line}'
 }
 
 control_planes() {
@@ -98,7 +106,12 @@ part() {
   if [ -n "$text" ]; then printf '%s\n' "$text"; else echo "unread $1"; fi
 }
 
-{
+echo "Reading the cluster of the context ${context:-that kubectl finds}. Nothing is changed there."
+if ! kubectl get --raw /version >/dev/null; then
+  echo "That cluster does not answer: nothing was written." >&2
+  exit 1
+fi
+everything() {
   echo "headroom-cluster 1"
   for name in version platforms nodes use managers etcd control_planes; do part "$name"; done
   part metrics
@@ -113,6 +126,12 @@ part() {
       ;;
     *) part count ;;
   esac
-} >"$out"
-echo "end $(grep -c . "$out")" >>"$out"
-echo "Wrote $out. Drop it on Headroom's first page, or run: headroom plan --cluster $out"
+}
+found=$(everything)
+if ! printf '%s\n' "$found" | grep -q '^objects clusters[.]cluster[.]x-k8s[.]io '; then
+  echo "No clusters of Cluster API were found: nothing was written. Is it the management cluster, and do you have the rights that this script names at its top?" >&2
+  exit 1
+fi
+printf '%s\nend %d\n' "$found" "$(printf '%s\n' "$found" | grep -c .)" >"$out" || exit 1
+sed -n 's/^unread /Could not be read, and is left out: /p' "$out"
+echo "Wrote $out. Drop it on Headroom's page My cluster, or run: headroom verify --cluster $out"

@@ -1,5 +1,6 @@
 import type {Catalog} from "../catalog/tables.js";
 import {ownClusterText, verifyText} from "../export/terminal.js";
+import {say} from "../model/say.js";
 import {judgeCluster, type OwnVerdict} from "../operations/own-cluster.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
@@ -34,7 +35,10 @@ export async function runVerify(
   const fleet = answers && !isGiven ? {...fleetOf(answers, queries, tables), ...input} : input;
   const catalog = await priced(fleet);
   const planned = plan(fleet, catalog);
-  if (command.print === "fio") return {output: `${fioCommand(fioOptions).command}\n`, over: ""};
+  if (command.print === "fio") {
+    files.say(`${say(measuring, "fio/warning")} ${say(measuring, "latencies")}`);
+    return {output: `${fioCommand(fioOptions).command}\n`, over: ""};
+  }
   if (command.print === "promql") return {output: promqlScript(planned, measuring, catalog), over: ""};
   if (command.print === "kubectl") return {output: measuring.objectsScript, over: ""};
   const {managementCluster} = command;

@@ -173,7 +173,7 @@ function versionMends(own: OwnCluster, context: ConfigContext, texts: Tables, to
   const [patch = ""] = patches.slice(-1);
   const names = Object.keys(released).filter((label) => own.managers.some(({provider}) => provider === label));
   const commandTo = (version: string) =>
-    `clusterctl upgrade apply --wait-providers ${names.map((label) => `${released[label]}:${version}`).join(" ")}`;
+    `${own.hasClasses ? "CLUSTER_TOPOLOGY=true " : ""}clusterctl upgrade apply --wait-providers ${names.map((label) => `${released[label]}:${version}`).join(" ")}`;
   const upgraded = own.managers.map((manager) =>
     names.includes(manager.provider) ? {...manager, version: patch, flags: new Map<string, string>()} : manager
   );

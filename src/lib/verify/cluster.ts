@@ -1,4 +1,4 @@
-import {sum} from "d3-array";
+import {least, sum} from "d3-array";
 import type {Query} from "../catalog/operations-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {minorOf} from "../catalog/versions.js";
@@ -25,9 +25,11 @@ export interface OwnCluster {
   readonly kubernetes: string | undefined;
   readonly nodes: readonly OwnNodes[];
   readonly managers: readonly OwnManager[];
-  /** Flags of etcd's members; undefined where the control plane is managed and shows none. */
+  /** Flags of the member of etcd with the smallest quota; undefined where the control plane is managed and shows none. */
   readonly etcd: ReadonlyMap<string, string> | undefined;
   readonly platform: PlatformId | undefined;
+  /** Whether there are ClusterClasses, which need a feature gate. */
+  readonly hasClasses: boolean;
   /** Cores and memory that all nodes use; undefined without metrics-server. */
   readonly used: {readonly cores: number; readonly memoryGiB: number} | undefined;
   /** Parts that the user who ran the script may not read. */
@@ -80,7 +82,7 @@ export function readCluster(text: string): OwnCluster {
         : "has no counts of objects: run headroom-cluster.sh as a user who may read the metrics or the objects of Cluster API"
     );
   const used = of("node-use").map(([cpu, memory]) => ({cores: quantity(cpu), memoryGiB: quantity(memory) / GIB}));
-  const [etcd] = of("etcd").map(flagsIn);
+  const etcd = least(of("etcd").map(flagsIn), (flags) => quotaOf({etcd: flags}));
   return {
     kubernetes: of("kubernetes")[0]?.[0],
     nodes: of("nodes").map(nodesIn),
@@ -92,6 +94,7 @@ export function readCluster(text: string): OwnCluster {
     })),
     etcd,
     platform: platformOf(of("group").flat()),
+    hasClasses: Boolean(objects.get(`clusterclasses.${CORE}`)),
     used: used.length
       ? {cores: sum(used, (node) => node.cores), memoryGiB: sum(used, (node) => node.memoryGiB)}
       : undefined,

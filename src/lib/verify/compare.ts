@@ -64,7 +64,7 @@ export function measuredAgainst(
     values,
     demand: comparedFigures(values, demand),
     reconcilers: comparedReconcilers(values, demand),
-    limits: measuredLimits(plan, demand, values, catalog),
+    limits: measuredLimits(plan, demand, values, catalog, texts),
     targets: [...measuredTargets(values, plan, texts), ...measuredAlerts(values, texts)],
     checks: measuredChecks(values, catalog, texts),
     kinds: []

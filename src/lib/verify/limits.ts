@@ -12,6 +12,7 @@ import {objectsAgainstRun, type SizedNodes, usesOf} from "../sizing/limit-use.js
 import {type Limit, type LimitUse, limitsOf, limitUseOf, withFixedNodes} from "../sizing/limits.js";
 import {ownNodesOf, rowOf} from "../sizing/own-nodes.js";
 import {targetPath, targetValue} from "../sizing/targets.js";
+import {formatPercent} from "../text/format.js";
 import type {Answer, Answers, Sample} from "./prometheus.js";
 import type {VerifyTexts} from "./tables.js";
 
@@ -27,7 +28,8 @@ export function measuredLimits(
   plan: Plan,
   demand: Demand,
   values: readonly MeasuredValue[],
-  catalog: Catalog
+  catalog: Catalog,
+  texts: VerifyTexts
 ): Limit[] {
   const {layout, shards} = plan.management;
   const own = ownNodesOf(plan.scenario).map(rowOf);
@@ -37,16 +39,19 @@ export function measuredLimits(
   return inNumbers(() => {
     const context = contextOf(withFixedNodes(plan.scenario), catalog);
     const planned = usesOf({demand: replaced, rows, layout, shards, fleetTier: plan.tier.id, context});
-    const uses = planned.flatMap((use) => measuredUse(use, known, values, context));
+    const uses = planned
+      .filter(({row}) => known.has(row.id))
+      .flatMap((use) =>
+        use.row.id === "etcd-db"
+          ? ofQuota(use, quotaThere(values, plan, texts), context)
+          : measuredUse(use, values, context)
+      );
     return limitsOf([{id: demand.id, region: demand.region, uses}], context);
   });
 }
 
-function measuredUse(use: LimitUse, known: ReadonlySet<string>, values: readonly MeasuredValue[], context: Context) {
+function measuredUse(use: LimitUse, values: readonly MeasuredValue[], context: Context) {
   const {id} = use.row;
-  if (!known.has(id)) return [];
-  const quota = measured(values, "etcd-quota");
-  if (id === "etcd-db" && quota) return [ofRealQuota(quota, values, context)];
   if (!counted.includes(id)) return [use];
   const found = values.find(({query}) => query.limit === id);
   if (!found || found.value === null) return [];
@@ -55,10 +60,24 @@ function measuredUse(use: LimitUse, known: ReadonlySet<string>, values: readonly
   return [ofRun || limitUseOf(id, certain(value), context.limit(id), "objects", context, {of})];
 }
 
-/** A measured quota counts before the largest one that a plan could have. */
-function ofRealQuota(quota: number, values: readonly MeasuredValue[], context: Context): LimitUse {
-  const alarm = figure("Alarm of the real quota", "MB", percentOfGib, context.rule("quota-alarm"), quota);
-  return limitUseOf("etcd-db", certain(measured(values, "etcd-size") ?? 0), alarm, "MB", context);
+/** The quota of a running etcd in GiB, and what it is called: as measured or entered. Else that of the plan, which is said. */
+function quotaThere(values: readonly MeasuredValue[], {scenario, targets}: Plan, texts: VerifyTexts) {
+  const [own, planned = 0] = [
+    measured(values, "etcd-quota") || scenario.ownNodes.etcdQuotaGiB,
+    targetValue(targets, "quota")
+  ];
+  const quota = own || planned;
+  const share = (targetValue(targets, "quota-alarm") ?? 0) / planned;
+  return {
+    quota,
+    alarm: share * quota,
+    by: say(texts, own ? "quota/yours" : "quota/unread", {quota, share: formatPercent(share)})
+  };
+}
+
+function ofQuota({demand, row}: LimitUse, {quota, by}: ReturnType<typeof quotaThere>, context: Context): LimitUse {
+  const alarm = figure("Alarm level of the quota", "MB", percentOfGib, context.rule("quota-alarm"), quota);
+  return limitUseOf(row.id, demand, alarm, "MB", context, {said: {by, sentence: `${row.sentence}, ${by}`}});
 }
 
 function withMeasured(demand: Demand, values: readonly MeasuredValue[]): Demand {
@@ -99,10 +118,9 @@ function managerIn(namespace: string): Manager {
 
 const MB_IN_GIB = 2 ** 30 / 1e6;
 
-/** The plan's targets on what was measured. The alarm level follows the quota that etcd really has, where it was asked. */
-export function measuredTargets(values: readonly MeasuredValue[], {targets}: Plan, texts: VerifyTexts): CheckedValue[] {
-  const quota = measured(values, "etcd-quota");
-  const planned = targetValue(targets, "quota");
+/** The plan's targets on what was measured. The alarm level follows the quota that is there. */
+export function measuredTargets(values: readonly MeasuredValue[], plan: Plan, texts: VerifyTexts): CheckedValue[] {
+  const {targets} = plan;
   return values.flatMap(({query, value, of, problem}) => {
     if (!query.target) return [];
     const found = targets.find(({metric}) => metric === query.target);
@@ -110,15 +128,10 @@ export function measuredTargets(values: readonly MeasuredValue[], {targets}: Pla
     if (!found || target === undefined) return [];
     const inUnit = value !== null && found.unit === "GiB" && query.unit === "MB" ? value / MB_IN_GIB : value;
     const row = {id: query.target, label: query.label, measured: inUnit, unit: found.unit};
-    if (query.target === "quota-alarm" && quota && planned)
-      return [
-        checkValue({
-          ...row,
-          target: (target / planned) * quota,
-          why: problem || say(texts, "real-quota", {quota})
-        })
-      ];
-    return [checkValue({...row, target, why: problem || of, explain: targetPath(found)})];
+    if (query.target !== "quota-alarm")
+      return [checkValue({...row, target, why: problem || of, explain: targetPath(found)})];
+    const {alarm, by} = quotaThere(values, plan, texts);
+    return [checkValue({...row, target: alarm, why: problem || by})];
   });
 }
 

@@ -23,7 +23,7 @@ export function resultsOf({own, fio, answers, lists}: Measurements, plan: Plan, 
   return {
     fio: fio && checkFio(fio, plan, against),
     measured: measuredBy({answers: all, list}, plan, against),
-    read: readingsOf({fio, answers: all, list})
+    read: readingsOf({own, fio, answers, list})
   };
 }
 

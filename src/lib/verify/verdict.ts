@@ -19,6 +19,8 @@ export interface Results {
 }
 
 export interface Readings {
+  /** Whether there is a file of headroom-cluster.sh. */
+  readonly cluster: boolean;
   readonly fio: number;
   readonly prometheus: number;
   readonly objects: number;
@@ -27,13 +29,15 @@ export interface Readings {
 }
 
 interface Evidence {
+  readonly own?: unknown;
   readonly fio?: readonly unknown[] | undefined;
   readonly answers?: readonly unknown[] | undefined;
   readonly list?: Pick<ObjectList, "lists" | "repeated"> | undefined;
 }
 
-export function readingsOf({fio = [], answers = [], list}: Evidence): Readings {
+export function readingsOf({own, fio = [], answers = [], list}: Evidence): Readings {
   return {
+    cluster: own !== undefined,
     fio: fio.length,
     prometheus: answers.length,
     objects: list?.lists ?? 0,
@@ -43,16 +47,22 @@ export function readingsOf({fio = [], answers = [], list}: Evidence): Readings {
 
 /** What was read, in a sentence; "" where nothing was. */
 export function readSentence(read: Readings, texts: VerifyTexts): string {
-  const {fio, prometheus, objects} = read;
-  if (!fio && !prometheus && !objects) return "";
+  const {cluster, fio, prometheus, objects} = read;
+  if (!cluster && !fio && !prometheus && !objects) return "";
   return say(texts, "read", {...read, isSeveral: fio > 1 || prometheus > 1});
 }
 
 /** What the results miss: targets, and hard limits that are over; in words, none where all is kept. */
 export function failures({fio, measured}: Results, texts: VerifyTexts): string[] {
-  const targets = [...failedChecks(fio?.rows ?? []), ...failedChecks(measured?.targets ?? [])];
+  const targets = failedChecks([...(fio?.rows ?? []), ...besideLimits(measured?.targets, measured)]);
   const over = hardLimits({measured}).filter(({status}) => status === "over");
   return [...targets.map((target) => missWords(target, texts)), ...over.map(limitUsed)];
+}
+
+/** The size of etcd is a limit, a target and a place to stop: where it is over, the limit alone says so. */
+function besideLimits(rows: readonly CheckedValue[] = [], measured: Results["measured"]) {
+  const isOver = measured?.limits.some(({id, status}) => id === "etcd-db" && status === "over");
+  return rows.filter(({id}) => !isOver || (id !== "quota-alarm" && id !== "etcd-database"));
 }
 
 export function verdict(plan: Plan, results: Results, texts: VerifyTexts): string {
@@ -78,7 +88,7 @@ function beyondAdvice({measured}: Results, texts: VerifyTexts): string {
   const over = (measured?.limits ?? []).filter((limit) => limit.class !== "hard" && limit.status === "over");
   const missed = new Set(failedChecks(measured?.targets ?? []).map(({id}) => id));
   const told = (measured?.values ?? []).filter(({query}) => missed.has(query.target) || missed.has(query.id));
-  const stops = (measured?.checks ?? []).filter(
+  const stops = besideLimits(measured?.checks, measured).filter(
     ({id, status, isTolerated}) => status === "fail" && !isTolerated && !told.some(({query}) => query.check === id)
   );
   const beyond = [...over.map(limitUsed), ...stops.map((stop) => missWords(stop, texts))].join("; ");

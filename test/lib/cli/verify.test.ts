@@ -5,6 +5,7 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import {formatShort} from "../../../src/lib/text/format.js";
 import {cliFiles} from "../../cli-files.js";
 import {catalog, pricedCatalog} from "../../library.js";
+import {lines, written} from "../../own-cluster.js";
 import {healthy, vector} from "../verify/answers.js";
 import {concurrentJob, fioFile, fioJob} from "../verify/fio-results.js";
 
@@ -25,7 +26,7 @@ const files: Record<string, string> = {
   "a.json": '{"clusters": 10}'
 };
 
-async function headroom(args: string) {
+async function headroom(args: string, say: (sentence: string) => void = () => {}) {
   const command = parseArguments(args.split(" "));
   if (command.name === "help") throw new Error("not a command");
   const read = (file: string) => {
@@ -33,7 +34,7 @@ async function headroom(args: string) {
     if (text === undefined) throw new Error("cannot be read: no such file");
     return text;
   };
-  return run(command, catalog, cliFiles({read}));
+  return run(command, catalog, cliFiles({read, say}));
 }
 
 test("headroom verify reads all results of one file or of several, and says how many", async () => {
@@ -87,8 +88,9 @@ test("headroom verify holds etcd's size against the quota that it really has", a
   files["real.json"] = JSON.stringify({"etcd-size": size, "etcd-quota": vector([String(2 * 2 ** 30)])});
   expect((await headroom("verify --clusters 1500 --basis guide --prometheus planned.json")).over).toBe("");
   const {over, output} = await headroom("verify --clusters 1500 --basis guide --prometheus real.json");
-  expect(over).toMatch(/^missed: Database size is 2\.05 GiB, the target at most 1\.5 GiB/);
-  expect(output).toContain("of the real quota, 2 GiB");
+  // 75 % of 2 GiB are 1,610.6 MB
+  expect(over).toBe("missed: 2,200 MB in etcd; it should hold at most 1,611, 75 % of your quota of 2 GiB");
+  expect(output).toContain("75 % of your quota of 2 GiB");
 });
 
 test("headroom verify holds measured memory on the machines that the price book sells for the plan", async () => {
@@ -103,4 +105,27 @@ test("headroom verify holds measured memory on the machines that the price book 
     expect(machine).toBeGreaterThan(0);
     expect(over).toContain(`it should use at most ${formatShort(Math.round(0.6 * machine))} at the planned node size`);
   }
+});
+
+test("headroom verify --cluster holds etcd against the smallest quota of its members, and says so once", async () => {
+  const raised = "etcd --quota-backend-bytes=8589934592";
+  const members = lines.flatMap((line) => (line.startsWith("etcd") ? [raised, "etcd", raised] : line));
+  files["cluster.txt"] = written(members).replace("1.5e+09", "1.8e+09");
+  const {output, over} = await headroom("verify --cluster cluster.txt");
+  expect(over).toBe("missed: 1,800 MB in etcd; it should hold at most 1,611, 75 % of your quota of 2 GiB");
+  expect(output).toMatch(/^etcd takes 84 % of its quota/);
+  expect(output).toContain("Read: the file of a cluster.");
+  expect(output).not.toMatch(/6,442|<= 6 GiB|Beyond what is advised|not measured|was not asked/);
+});
+
+test("headroom verify --cluster says where it has no quota to hold etcd against", async () => {
+  files["managed.txt"] = written(lines.map((line) => (line.startsWith("etcd") ? "unread etcd" : line)));
+  expect((await headroom("verify --cluster managed.txt")).output).toContain("as your quota was not read");
+});
+
+test("headroom verify --print fio warns of a running etcd, and prints the command alone", async () => {
+  const said: string[] = [];
+  const {output} = await headroom("verify --print fio", (sentence) => said.push(sentence));
+  expect(said).toEqual([expect.stringMatching(/^Never run this where etcd runs.*--print promql$/)]);
+  expect(output).toMatch(/^fio /);
 });

@@ -1,0 +1,50 @@
+import {spawnSync} from "node:child_process";
+import {mkdtempSync, readFileSync, rmSync, writeFileSync} from "node:fs";
+import {tmpdir} from "node:os";
+import {join, resolve} from "node:path";
+import {expect, onTestFinished, test} from "vitest";
+import {readCluster} from "../../../src/lib/verify/cluster.js";
+
+const EARLIER = "the file of an earlier run";
+
+/** Runs the script beside the file of an earlier run, with a kubectl that answers as the cases of a shell say. */
+function run(cases: string, ...args: string[]) {
+  const folder = mkdtempSync(join(tmpdir(), "headroom-script-"));
+  onTestFinished(() => rmSync(folder, {recursive: true}));
+  const kubectl = `echo "$1 $2 $3" >>calls\ncase "$*" in "config current-context") echo staging;; ${cases} *) echo refused >&2; exit 1;; esac`;
+  for (const [name, text] of Object.entries({kubectl, sleep: ""}))
+    writeFileSync(join(folder, name), `#!/bin/sh\n${text}\n`, {mode: 0o755});
+  writeFileSync(join(folder, "headroom-cluster.txt"), EARLIER);
+  const options = {cwd: folder, encoding: "utf8", env: {PATH: `${folder}:${process.env.PATH}`}} as const;
+  const {status, stdout, stderr} = spawnSync("sh", [resolve("data/verify/headroom-cluster.sh"), ...args], options);
+  const read = (name: string) => readFileSync(join(folder, name), "utf8");
+  return {status, stdout, stderr, file: read("headroom-cluster.txt"), calls: read("calls").trim().split("\n")};
+}
+
+const version = `*/version) echo '{"gitVersion": "v1.35.2"}';;`;
+const metrics = (type: string) =>
+  `*/metrics) printf '%s\\n' 'apiserver_storage_objects{resource="${type}"} 7' 'process_start_time_seconds 1' 'process_resident_memory_bytes 1e9' 'process_cpu_seconds_total 5';;`;
+
+test.each([
+  ["does not answer", "", /^refused\nThat cluster does not answer/],
+  ["lets nothing be read", version, /^No clusters of Cluster API were found/],
+  ["has no Cluster API", version + metrics("pods"), /^No clusters of Cluster API were found/]
+])("headroom-cluster.sh fails and keeps the file that is there where the cluster %s", (_, cases, said) => {
+  const {status, stdout, stderr, file} = run(cases);
+  expect({status, file}).toEqual({status: 1, file: EARLIER});
+  expect(stderr).toMatch(said);
+  expect(stdout).not.toContain("Wrote");
+});
+
+test.each([
+  [[], "staging"],
+  [["production"], "production"]
+])("headroom-cluster.sh %j says that it reads %s, reads no other, and names what it could not", (args, context) => {
+  const {status, stdout, file, calls} = run(version + metrics("clusters.cluster.x-k8s.io"), ...args);
+  expect(status).toBe(0);
+  expect(stdout).toMatch(new RegExp(`^Reading the cluster of the context ${context}[.]`));
+  expect(stdout).toContain("Could not be read, and is left out: nodes");
+  expect(calls.filter((call) => call !== `--context ${context} get`)).toHaveLength(1 - args.length);
+  expect(readCluster(file).kubernetes).toBe("v1.35.2");
+  expect(file).not.toContain(context);
+});
