@@ -7,13 +7,14 @@ import {costRows, costSheet} from "../src/lib/export/cost.js";
 import {sheetCsv} from "../src/lib/export/sheet.js";
 import {failureOf} from "../src/lib/failure/failure.js";
 import {shortFailure, survivedSentence} from "../src/lib/failure/messages.js";
-import {comparedSentence, presentSentence} from "../src/lib/layout/compare.js";
+import {presentSentence} from "../src/lib/layout/compare.js";
 import {layoutsOf} from "../src/lib/layout/layouts.js";
 import {stepLists} from "../src/lib/operations/operations.js";
 import {providerChecks} from "../src/lib/operations/provider-checks.js";
 import {capacityReached, outgrownName} from "../src/lib/plan/capacity.js";
 import {costHeadline, headline} from "../src/lib/plan/headline.js";
 import {plan} from "../src/lib/plan/plan.js";
+import {layoutsAhead} from "../src/lib/risk/layouts-ahead.js";
 import {rolloutHeadline} from "../src/lib/rollout/headline.js";
 import {rollout} from "../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
@@ -77,7 +78,7 @@ function answersTo(input: ScenarioInput, priced: typeof catalog) {
       recommendation: recommendation(decided.options, decided.fleet, priced)
     },
     failure: [survivedSentence(failure, priced), ...failure.rows.map((row) => shortFailure(row, priced))],
-    layouts: [presentSentence(planned, present, priced), comparedSentence(layouts, priced)],
+    layouts: [presentSentence(planned, present, priced), layoutsAhead(input, "", priced, "2026-11-22").sentence],
     rollout: rolloutHeadline(planned, rollout(planned, priced), priced),
     steps: textsOf(steps),
     checks: textsOf(checks),

@@ -15,6 +15,7 @@ const addresses = {
 };
 
 let planner: Worker | undefined;
+let comparer: Worker | undefined;
 let drawer: Worker | undefined;
 let asked = 0;
 
@@ -45,7 +46,7 @@ export function draws<S extends Subject>(
   });
 }
 
-/** The years ahead, tiers and layouts of a fleet, worked out beside the page; what a cell shows stays until they are there. */
+/** The years ahead and the tiers of a fleet, worked out beside the page; what a cell shows stays until they are there. */
 export function overview(input: ScenarioInput, growth: string, today: string): Promise<Overview> {
   planner ??= open();
   return ask(planner, input, {about: "overview", growth, today}) as Promise<Overview>;
@@ -55,6 +56,12 @@ export function overview(input: ScenarioInput, growth: string, today: string): P
 export function paymentsAhead(input: ScenarioInput, growth: string, today: string): Promise<Answers["money"]> {
   planner ??= open();
   return ask(planner, input, {about: "money", growth, today}) as Promise<Answers["money"]>;
+}
+
+/** The same years in every layout: in a worker of their own, so that no other answer waits for them. */
+export function layouts(input: ScenarioInput, growth: string, today: string): Promise<Answers["layouts"]> {
+  comparer ??= open();
+  return ask(comparer, input, {about: "layouts", growth, today}) as Promise<Answers["layouts"]>;
 }
 
 function open(): Worker {

@@ -7,9 +7,8 @@ test("a layout that is chosen is the plan, on every page from then on", async ()
   const {page, problems} = await visit(
     "pages/layouts?clusters=140&provider=aws&basis=demand&regions=us-east-1,eu-west-1"
   );
-  const row = page.locator("#layouts tbody tr", {hasText: /^\s*Regional/});
-  await row.getByRole("button", {name: "Choose"}).click();
-  await expect.poll(() => row.textContent()).toContain("this plan");
+  await page.getByRole("button", {name: "Choose: One in each region"}).click();
+  await expect.poll(() => page.locator(".layouts th.chosen").textContent()).toContain("One in each region");
   await expect.poll(() => parameter(page.url(), "layout")).toBe("regional");
   await goTo(page, "Bill");
   await expect.poll(() => headlineOf(page)).toMatch(/2 management clusters/);

@@ -48,9 +48,8 @@ test("what is chosen on one page is what the others order, and reasons stay", as
     "?clusters=140&provider=aws&regions=us-east-1,eu-west-1&to=300&by=2028-12&basis=demand"
   );
   expect(await headlineOf(page)).toContain("300 clusters");
-  const regional = page.getByRole("row", {name: /^Regional/});
-  await regional.getByRole("button", {name: "Choose"}).click();
-  await expect.poll(() => regional.textContent()).toContain("this plan");
+  await page.getByRole("button", {name: "Choose: One in each region"}).click();
+  await expect.poll(() => page.locator(".layouts th.chosen").textContent()).toContain("One in each region");
   await goTo(page, "Decide");
   await expect.poll(() => headlineOf(page)).toMatch(/recommend A|A: /);
   await page.getByLabel("Why, in your own words").fill("Calm nights");

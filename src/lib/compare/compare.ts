@@ -286,5 +286,6 @@ function feasibleOthers(options: readonly LayoutOption[]): LayoutOption[] {
 }
 
 function named({name}: ScenarioInput, {id, input}: LayoutOption): ScenarioInput {
-  return name ? {...input, name: `${name.slice(0, fields.name.most - 2 - id.length)}, ${id}`} : input;
+  const end = `, ${optionText(fields.layout, id)}`;
+  return name ? {...input, name: name.slice(0, fields.name.most - end.length) + end} : input;
 }

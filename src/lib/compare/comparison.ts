@@ -1,6 +1,7 @@
 import {commitmentWords, priceBookNames} from "../catalog/price-books.js";
 import type {Plan} from "../plan/plan.js";
-import type {ScenarioInput} from "../scenario/fields.js";
+import {fields, type ScenarioInput} from "../scenario/fields.js";
+import {optionText} from "../scenario/link.js";
 import {formatCount} from "../text/format.js";
 
 /** Scenarios side by side, of which the first is the base, and the one that somebody recommends. */
@@ -40,5 +41,7 @@ function paidFor({scenario: {priceBook, commitment}}: Pick<Plan, "scenario">): s
 }
 
 export function scenarioName({scenario, management}: Pick<Plan, "scenario" | "management">): string {
-  return scenario.name || `${formatCount(scenario.clusters, "clusters")} (${management.layout})`;
+  return (
+    scenario.name || `${formatCount(scenario.clusters, "clusters")} (${optionText(fields.layout, management.layout)})`
+  );
 }

@@ -176,15 +176,16 @@ function fromNotices({notices}: Plan): Obstacle[] {
   });
 }
 
-/** What layouts are compared by: USD a month, or vCPU where no price book is at hand. */
-export function priceOf({plan: {cost, totals}}: {readonly plan: Pick<Plan, "cost" | "totals">}): number {
-  return cost?.month.plan ?? totals.vcpu.plan;
+/** Why a plan cannot be built or is advised against, in a sentence; "" where it works. A cap of one's own is no reason. */
+export function faultOf(plan: Plan): string {
+  const over = plan.limits.find((limit) => limit.status === "over" && limit.class !== "policy");
+  const obstacle = plan.notices.find(({obstacle}) => obstacle)?.obstacle;
+  return obstacle ?? (over ? `${limitUsed(over)}.` : (fromNotices(plan)[0]?.message ?? ""));
 }
 
-/** The cheapest layout that can be had for the fleet as it is, the earlier one of equals; undefined where none can. */
-export function cheapestLayout(options: readonly LayoutOption[]): LayoutOption | undefined {
-  const [first, ...others] = options.filter(({feasibility, hypothetical}) => feasibility.feasible && !hypothetical);
-  return first && others.reduce((least, next) => (priceOf(next) < priceOf(least) ? next : least), first);
+/** What layouts are compared by: USD a month, or vCPU where no price book is at hand. */
+function priceOf({plan: {cost, totals}}: {readonly plan: Pick<Plan, "cost" | "totals">}): number {
+  return cost?.month.plan ?? totals.vcpu.plan;
 }
 
 type Judged = Pick<LayoutOption, "plan" | "losses" | "feasibility" | "hypothetical">;
@@ -204,12 +205,3 @@ function judge({plan, losses}: Judged, priced: boolean): number[] {
     worstLoss(losses, "region").clusterShare
   ];
 }
-
-/** What a layout is called at the start of a sentence, and what it is. */
-export const layoutWords: Readonly<Record<Layout, {readonly name: string; readonly what: string}>> = {
-  single: {name: "Single", what: "one management cluster"},
-  sharded: {name: "Sharded", what: "one, its controllers split by namespace"},
-  multi: {name: "Multi", what: "several in one region"},
-  regional: {name: "Regional", what: "one or more in each region"},
-  hierarchical: {name: "Hierarchical", what: "regional, under a fleet controller"}
-};

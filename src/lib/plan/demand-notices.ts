@@ -286,7 +286,7 @@ function fullQueue({scenario}: Unnoticed, sized: readonly SizedPart[], catalog: 
 }
 
 function shardsNotUsed({scenario: {shards}, management: {layout}}: Unnoticed, catalog: Catalog) {
-  return shards !== "auto" && layout !== "sharded" && notice(catalog, "shards-not-used", {shards, layout});
+  return shards !== "auto" && layout !== "sharded" && notice(catalog, "shards-not-used", {shards});
 }
 
 /**

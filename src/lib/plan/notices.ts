@@ -92,7 +92,7 @@ function density({plan: {scenario}, catalog}: Facts) {
 function regionsIgnored({plan: {management, scenario}, catalog}: Facts) {
   const {layout} = management;
   const [first, ...others] = scenario.regions.map(({name}) => name);
-  return others.length > 0 && inOneRegion(layout) && notice(catalog, "regions-ignored", {layout, first, others});
+  return others.length > 0 && inOneRegion(layout) && notice(catalog, "regions-ignored", {first, others});
 }
 
 function regionsWithoutManagement({plan: {management}, catalog}: Facts) {
@@ -115,7 +115,7 @@ function residencyBroken({plan: {management, scenario}, catalog}: Facts) {
   );
   const {layout} = management;
   const id = inOneRegion(layout) ? "residency/layout" : "residency/too-few";
-  return broken.length > 0 && notice(catalog, id, {layout, ...managedElsewhere(broken)});
+  return broken.length > 0 && notice(catalog, id, managedElsewhere(broken));
 }
 
 function managementClustersNotUsed({plan: {management, scenario}, managementClusters: planned, catalog}: Facts) {
@@ -124,7 +124,7 @@ function managementClustersNotUsed({plan: {management, scenario}, managementClus
   if (wanted === "auto" || wanted === planned) return undefined;
   const hasOne = planned === 1 && (layout === "single" || layout === "sharded");
   const id = `management-clusters-not-used/${hasOne ? "layout" : "fleet"}`;
-  return notice(catalog, id, {wanted, layout, clusters, planned});
+  return notice(catalog, id, {wanted, clusters, planned});
 }
 
 function severalNotNeeded({plan: {scenario}, managementClusters, catalog}: Facts) {
@@ -137,7 +137,7 @@ function severalAsSet({plan: {management, scenario, tier}, managementClusters, c
   const isSet =
     scenario.layout === "auto" && scenario.managementClusters !== "auto" && !hasResidencyElsewhere(scenario);
   if (!isSet || !upToLarge || managementClusters < 2 || management.raised) return undefined;
-  return notice(catalog, "several-as-set", {layout: management.layout, managementClusters});
+  return notice(catalog, "several-as-set", {managementClusters});
 }
 
 function severalAsKept({plan: {management, scenario}, managementClusters, catalog}: Facts) {

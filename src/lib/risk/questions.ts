@@ -3,6 +3,7 @@ import type {GrowthAhead} from "../growth/growth.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {formatNumber, formatPercent} from "../text/format.js";
 import type {GrowthRisk} from "./growth-chances.js";
+import type {LayoutsAhead} from "./layouts-ahead.js";
 import type {Overview} from "./overview.js";
 import type {Risk} from "./risk.js";
 import type {Outcome, outcomeAnswer} from "./sensitivity.js";
@@ -21,7 +22,7 @@ export type Question =
   | {readonly about: "risk"}
   | {readonly about: "outcome"; readonly outcome: Outcome}
   | ({readonly about: "growth"} & SeenFrom)
-  | ({readonly about: "overview" | "money" | "budget"} & SeenFrom);
+  | ({readonly about: "overview" | "layouts" | "money" | "budget"} & SeenFrom);
 
 /** A growth as a link has it, and the day from which it is seen. */
 interface SeenFrom {
@@ -40,6 +41,7 @@ export interface Answers {
   readonly outcome: ReturnType<typeof outcomeAnswer>;
   readonly growth: GrowthRisk;
   readonly overview: Overview;
+  readonly layouts: LayoutsAhead;
   readonly money: Pick<GrowthAhead, "money" | "payments">;
   readonly budget: number | undefined;
 }

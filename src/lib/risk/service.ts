@@ -51,6 +51,8 @@ export function riskService(tables: RiskTables): RiskService {
       const {overviewOf} = await import("./overview.js"); // which other pages do not need
       return overviewOf(input, question.growth, catalog, question.today);
     }
+    if (question.about === "layouts")
+      return (await import("./layouts-ahead.js")).layoutsAhead(input, question.growth, catalog, question.today);
     const ahead = growthOf(input, parseGrowth(question.growth).input, catalog, question.today);
     if (question.about === "money") return {money: ahead.money, payments: ahead.payments};
     const {uncertainty: asked} = parseUncertainty(uncertainty);

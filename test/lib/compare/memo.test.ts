@@ -24,8 +24,8 @@ test("scenarioNames(plans) tells the same fleet apart by how it is paid for", ()
   const fleet = {clusters: 300, priceBook: "aws"} as const;
   const paid = (["on-demand", "3yr"] as const).map((commitment) => plan({...fleet, commitment}, cloud));
   expect(scenarioNames(paid)).toEqual([
-    "300 clusters (single, AWS on demand)",
-    "300 clusters (single, AWS committed for 3 years)"
+    "300 clusters (one management cluster, AWS on demand)",
+    "300 clusters (one management cluster, AWS committed for 3 years)"
   ]);
 });
 
@@ -54,7 +54,10 @@ test("layoutsToDecide(input) has the plan as it is, and at most two layouts that
   expect(layoutsFor({clusters: 300, regions})).toEqual(["single", "regional"]); // several in one region need as much
   expect(layoutsFor({clusters: 300, regions, provider: "aws"})).toEqual(["single", "multi", "regional"]); // Europe is dearer
   expect(layoutsFor({clusters: 300, regions, layout: "hierarchical"})).toEqual(["hierarchical", "regional", "single"]); // regional has no global layer
-  expect(layoutsToDecide({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual(["Q3", "Q3, multi"]);
+  expect(layoutsToDecide({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual([
+    "Q3",
+    "Q3, several in one region"
+  ]);
 });
 
 test("lastingRow(options) promises a next management cluster only where one comes", () => {

@@ -19,7 +19,7 @@ const regions = [
 const kept: ScenarioInput = {clusters: 300, machines: 6_000, regions, residency: ["swiss"], basis: "demand"};
 const single: ScenarioInput = {...kept, layout: "single"};
 const why =
-  "cannot be built as specified: the clusters of swiss must be managed from inside their region, not from us-east. Layout regional has a management cluster there.";
+  "cannot be built as specified: the clusters of swiss must be managed from inside their region, not from us-east. It takes a management cluster in each region.";
 
 test("an automatic layout has a management cluster in each region where another than the first keeps its clusters", () => {
   for (const basis of ["demand", "guide", "larger"] as const) {

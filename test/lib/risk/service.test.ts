@@ -62,17 +62,19 @@ test("plans with many management clusters are drawn less often, unless a number 
   expect(await drawn(8, "u.draws=600")).toBe(600);
 });
 
-test("desk.answer(setting, {about: overview}) has the years, tiers and layouts of the plan, as data that a worker can send", async () => {
+test("desk.answer(setting, {about: overview}) has the years and the tiers of the plan, as data that a worker can send", async () => {
   const input = {clusters: 300, to: 600, by: "2028-12-01"};
   const priced = await pricedCatalog("onprem");
   const today = "2026-12-23";
   const answer = await open().answer({...setting, input}, {about: "overview", growth: "", today});
-  const {scenario, cost} = plan(input, priced);
+  const {scenario} = plan(input, priced);
   expect({outlook: answer.outlook, actions: answer.actions}).toEqual(aheadOf(scenario, priced, today));
-  expect(answer.layouts.find(({isCurrent}) => isCurrent)).toMatchObject({
-    managementClusters: 1,
-    month: cost?.month.plan
-  });
   expect(answer.tiers.map(({id}) => id)).toContain("etcd");
+  expect(structuredClone(answer)).toEqual(answer);
+});
+
+test("desk.answer(setting, {about: layouts}) is data that a worker can send", async () => {
+  const answer = await open().answer(setting, {about: "layouts", growth: "", today: "2026-12-23"});
+  expect(answer.columns.map(({isCurrent}) => isCurrent).lastIndexOf(true)).toBe(0);
   expect(structuredClone(answer)).toEqual(answer);
 });

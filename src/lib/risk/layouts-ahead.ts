@@ -1,0 +1,104 @@
+import {group, least, sum} from "d3-array";
+import type {Catalog} from "../catalog/tables.js";
+import {failureRow} from "../failure/failure.js";
+import type {FailureScope} from "../failure/losses.js";
+import {shortFailure, worstLoss} from "../failure/messages.js";
+import {dateText} from "../growth/dates.js";
+import {type GrowthAhead, growthOf} from "../growth/growth.js";
+import {parseGrowth} from "../growth/input.js";
+import {layoutWords} from "../layout/compare.js";
+import {faultOf, type LayoutOption, layoutsOf} from "../layout/layouts.js";
+import {say} from "../model/say.js";
+import {inNumbers} from "../model/value.js";
+import {isOnExistingHosts, managersWords} from "../plan/headline.js";
+import type {Plan} from "../plan/plan.js";
+import type {ScenarioInput} from "../scenario/fields.js";
+import {formatPercent} from "../text/format.js";
+
+export type LayoutsAhead = ReturnType<typeof layoutsAhead>;
+export type LayoutColumn = ReturnType<typeof columnOf>;
+
+/** The layouts that work for a fleet until the day that it is planned for, and the present one, which is the first. */
+export function layoutsAhead(input: ScenarioInput, growth: string, catalog: Catalog, today: string) {
+  const grown = (scenario: ScenarioInput) => growthOf(scenario, parseGrowth(growth).input, catalog, today);
+  const own = grown(input); // as it is set: where the layout is left to the fleet, it may change on the way
+  const {clusters, date} = lastOf(own).fleet;
+  const all = layoutsOf(input, catalog).flatMap((option) => {
+    const isOneAgain = option.plan.management.clusters === 1 && !["single", "sharded"].includes(option.id);
+    if (isOneAgain && !option.isCurrent) return [];
+    const ahead = option.isCurrent ? own : faultOf(option.plan) ? undefined : grown(option.input);
+    return columnOf(option, ahead, catalog);
+  });
+  const works = all.filter(({fault}) => !fault);
+  const columns = [...all.filter(({isCurrent}) => isCurrent), ...works.filter(({isCurrent}) => !isCurrent)];
+  const told = {clusters, date: dateText(date), isWrong: columns.length > works.length, isChoice: works.length > 1};
+  const faults = Array.from(
+    group(all, ({fault}) => fault),
+    ([fault, alike]) => fault && say(catalog, "layouts/fault", {names: alike.map(({name}) => `“${name}”`), fault})
+  );
+  return {
+    columns,
+    date: told.date,
+    caption: say(catalog, `layouts/${works.length ? "work" : "none"}`, told),
+    faults: faults.filter(Boolean).join(" "),
+    sentence: works.length ? comparedSentence(columns, told.date, catalog) : say(catalog, "layouts/none", told)
+  };
+}
+
+const lastOf = ({months}: GrowthAhead) => months.reduce((_, month) => month);
+
+/** @param ahead none for what does not work from the start */
+function columnOf(option: LayoutOption, ahead: GrowthAhead | undefined, catalog: Catalog) {
+  const {id, isCurrent, hypothetical, input, plan, losses} = option;
+  const then = ahead && lastOf(ahead);
+  const more = then && then.plan.management.clusters > plan.management.clusters && then.plan.management.clusters;
+  const lost = (scope: FailureScope) => inNumbers(() => failureRow(worstLoss(losses, scope), plan, catalog));
+  const {name, what} = layoutWords(plan, catalog);
+  return {
+    ...{id, isCurrent, hypothetical, name},
+    what: say(catalog, "layouts/what", {what, hypothetical, more, date: then && dateText(then.fleet.date)}),
+    managers: managersWords(plan, catalog),
+    /** Management clusters in each region. */
+    regions: plan.management.regions.map(({managementClusters}) => managementClusters),
+    /** What choosing it changes. */
+    changes: {layout: input.layout, managementClusters: input.managementClusters, regions: input.regions},
+    fault: faultOf(plan) || (then ? faultOf(then.plan) : ""),
+    buy: ahead ? buyWords(ahead, plan, catalog) : "",
+    usd: ahead?.money?.total,
+    clusterFails: shortFailure(lost("management-cluster"), catalog),
+    regionFails: shortFailure(lost("region"), catalog),
+    regionShare: worstLoss(losses, "region").clusterShare
+  };
+}
+
+/** Servers where they are bought, room where hosts are there, and else machines: at the start, and in all by the day. */
+function buyWords(ahead: GrowthAhead, plan: Plan, catalog: Catalog): string {
+  const servers = (until: number) =>
+    sum(ahead.purchases, ({month, hosts}) => (month <= until ? sum(hosts, ({added}) => added) : 0));
+  const {fleet, plan: last} = lastOf(ahead);
+  const kind = servers(fleet.month) ? "servers" : plan.cost && isOnExistingHosts(plan.cost) ? "room" : "machines";
+  const of = ({bought, totals}: Plan) =>
+    (kind === "room" ? bought?.totals.vcpu : bought?.totals.instances) ?? totals.nodes;
+  const [now, then] = kind === "servers" ? [servers(0), servers(fleet.month)] : [of(plan).plan, of(last).plan];
+  return say(catalog, `layouts-buy/${kind}`, {now, later: then > now && then, date: dateText(fleet.date)});
+}
+
+/** What would cost less than the present layout, or else lose less with a region. */
+function comparedSentence([own, ...others]: readonly LayoutColumn[], date: string, catalog: Catalog): string {
+  if (!own) return "";
+  const real = others.filter(({hypothetical}) => !hypothetical);
+  const cheaper = real.filter(({usd = 0}) => own.fault || usd < (own.usd ?? 0));
+  const safer = real.filter(({regionShare}) => regionShare < own.regionShare);
+  const other = least(cheaper.length ? cheaper : safer, ({usd}) => usd);
+  const told = {usd: Math.round(own.usd ?? 0), date};
+  const first = say(catalog, `layouts/${cheaper.length ? "own" : "cheapest"}`, told);
+  if (!other) return first;
+  const share = other.regionShare !== own.regionShare && formatPercent(other.regionShare);
+  const instead = {
+    managers: other.managers,
+    usd: Math.round(other.usd ?? 0),
+    share,
+    own: formatPercent(own.regionShare)
+  };
+  return `${first} ${say(catalog, "layouts/other", instead)}`;
+}

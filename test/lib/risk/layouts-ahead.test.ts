@@ -1,0 +1,61 @@
+import {expect, test} from "vitest";
+import {aheadOf} from "../../../src/lib/growth/outlook.js";
+import {plan} from "../../../src/lib/plan/plan.js";
+import {layoutsAhead} from "../../../src/lib/risk/layouts-ahead.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {pricedCatalog} from "../../library.js";
+
+const [aws, onprem] = [await pricedCatalog("aws"), await pricedCatalog("onprem")];
+const today = "2026-12-23";
+const regionsOf = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
+const small = {clusters: 60, to: 200, by: "2028-12-01"};
+
+test("layoutsAhead(input) has for each layout the total that the plan has once it is chosen", () => {
+  const changing = {clusters: 300, provider: "aws", to: 1_500, by: "2027-12-01", regions: regionsOf("a", "b")} as const;
+  for (const [input, catalog] of [
+    [small, onprem],
+    [changing, aws]
+  ] as const) {
+    const {columns} = layoutsAhead(input, "", catalog, today);
+    expect(columns.length).toBeGreaterThan(2);
+    for (const {isCurrent, changes, usd} of columns) {
+      const set = Object.entries(changes).filter(([, value]) => !isCurrent && value !== undefined);
+      const {scenario} = plan({...input, ...Object.fromEntries(set)}, catalog);
+      expect(usd).toBeGreaterThan(0);
+      expect(usd).toBe(aheadOf(scenario, catalog, today)?.outlook.money?.total);
+    }
+  }
+});
+
+test("layoutsAhead(input) names layouts by their management clusters, the present one first", () => {
+  const names = (input: ScenarioInput) => layoutsAhead(input, "", onprem, today).columns.map(({name}) => name);
+  expect(names(small)).toEqual(["One", "Two in one region", "One in each region", "Under a fleet controller"]);
+  const three = {...small, layout: "regional", regions: regionsOf("a", "b", "c")} as const;
+  expect(names({...three, managementClusters: 6})).toEqual([
+    "Two in each region",
+    "One",
+    "Six in one region",
+    "Under a fleet controller"
+  ]);
+  expect(names({...three, managementClusters: 4})[0]).toBe("Four in 3 regions");
+  expect(names({clusters: 1})).toEqual(["One"]);
+});
+
+test("layoutsAhead(input) gives no column to what is over a limit on the day, however cheap it is today", () => {
+  const input = {...small, to: 1_000, managementClusters: 4};
+  const {columns, faults} = layoutsAhead(input, "", onprem, today);
+  expect(columns.map(({id}) => id)).not.toContain("single");
+  expect(faults).toMatch(/^“One” is ruled out: /);
+});
+
+test("layoutsAhead(input) keeps the present layout where it does not work, and names one that does", () => {
+  const input = {...small, layout: "single", regions: regionsOf("a", "b"), residency: ["b"]} as const;
+  const {columns, caption, sentence} = layoutsAhead(input, "", onprem, today);
+  expect(columns.map(({id, fault}) => [id, Boolean(fault)])).toEqual([
+    ["single", true],
+    ["regional", false],
+    ["hierarchical", false]
+  ]);
+  expect(caption).toBe("The others work for the 200 clusters of December 2028.");
+  expect(sentence).toMatch(/ With 2 management clusters in 2 regions it would be [\d,]+ USD, .* 50 % .* not 100 %\.$/);
+});
