@@ -24,3 +24,12 @@ export function soundness(isLeaf: (leaf: Explanation) => boolean): (explanation:
 function hasLeaf({terms}: Explanation): boolean {
   return terms ? terms.some(hasLeaf) : true;
 }
+
+/** Computes an explanation anew from its leaves, each of its terms once; equals its value. */
+export function evaluate(explanation: Explanation, known = new Map<Explanation, number>()): number {
+  const {terms = [], value} = explanation;
+  const found =
+    known.get(explanation) ?? ruleOf(explanation)?.apply(...terms.map((term) => evaluate(term, known))) ?? value;
+  known.set(explanation, found);
+  return found;
+}

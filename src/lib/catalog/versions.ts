@@ -43,9 +43,7 @@ export function defaultOf(
   return defaultRow(catalog, component, what, version, reconciler)?.value;
 }
 
-const found = new WeakMap<readonly CapiDefault[], Map<string, CapiDefault | undefined>>();
-
-/** The row defaultOf() reads, which names the flag and the evidence; each is searched for once. */
+/** The row defaultOf() reads, which names the flag and the evidence. */
 export function defaultRow(
   {capiDefaults}: Defaults,
   component: CapiComponent,
@@ -53,15 +51,10 @@ export function defaultRow(
   version: string,
   reconciler = ""
 ): CapiDefault | undefined {
-  const known = found.get(capiDefaults) ?? new Map<string, CapiDefault | undefined>();
-  found.set(capiDefaults, known);
-  const key = `${component} ${what} ${version} ${reconciler}`;
-  if (!known.has(key)) {
-    const isIt = (row: CapiDefault) =>
-      row.component === component && row.what === what && row.reconciler === reconciler && appliesAt(row, version);
-    known.set(key, capiDefaults.find(isIt));
-  }
-  return known.get(key);
+  return capiDefaults.find(
+    (row) =>
+      row.component === component && row.what === what && row.reconciler === reconciler && appliesAt(row, version)
+  );
 }
 
 export function appliesAt({since, until}: Pick<CapiDefault, "since" | "until">, version: string): boolean {

@@ -4,7 +4,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {type Commitment, commitments} from "../catalog/vocabulary.js";
 import {gbToGib} from "../model/arithmetic.js";
 import type {bounds} from "../model/estimates.js";
-import {keptIn, onceFor} from "../model/once.js";
+import {once} from "../model/once.js";
 import {ruleValue} from "../model/rows.js";
 import {HOURS_PER_MONTH} from "../model/sums.js";
 import type {Value} from "../model/value.js";
@@ -90,9 +90,7 @@ export type Fitted =
   | ({readonly chosen: null; readonly rejected: readonly Rejection[]} & NoFit);
 
 /** Ties go to fewer vCPU, then less memory, then the id. */
-export function fitLine(need: Need, market: Market): Fitted {
-  return keptIn(market.known, keyOf(need), () => search(need, market), 2_000);
-}
+export const fitLine = once(search, (need, market) => [market, keyOf(need)]);
 
 function keyOf(need: Need): string {
   const {vcpu, memoryGiB, storageGB, systemGB, iops, writeMBps, latencyMs, solidState, critical, divisible} = need;
@@ -186,14 +184,15 @@ export type Offer = ReturnType<typeof offerOf>[number];
 /** What can be bought in a price region on the scenario's terms, cheapest instances first. */
 export type Market = ReturnType<typeof openMarket>;
 
-const marketsOf = onceFor((_book: PriceBook) => new Map<string, Market>());
-
 /** The market of a price region; remembered for each book, since a slider asks for the same one at every step. */
-export function marketOf(book: PriceBook, region: string, scenario: Scenario): Market {
-  const {commitment, architecture, discountPercent, prices} = scenario;
-  const key = `${region} ${commitment} ${architecture} ${discountPercent} ${JSON.stringify(prices)}`;
-  return keptIn(marketsOf(book), key, () => openMarket(book, region, scenario), 64);
-}
+export const marketOf = once(
+  openMarket,
+  (book, region, {commitment, architecture, discountPercent, prices}) => [
+    book,
+    JSON.stringify([region, commitment, architecture, discountPercent, prices])
+  ],
+  64
+);
 
 function openMarket(book: PriceBook, region: string, scenario: Scenario) {
   const volumes = pricedVolumes(book, region, scenario);
@@ -203,8 +202,7 @@ function openMarket(book: PriceBook, region: string, scenario: Scenario) {
     scenario,
     offers: book.shapes.flatMap((shape) => offerOf(shape, book, region, scenario)).sort(cheapestFirst),
     volumes,
-    unpricedVolumes: book.volumes.filter((volume) => !volumes.some((priced) => priced.volume === volume)),
-    known: new Map<string, Fitted>()
+    unpricedVolumes: book.volumes.filter((volume) => !volumes.some((priced) => priced.volume === volume))
   };
 }
 

@@ -4,6 +4,7 @@ import {GB_PER_GIB} from "../model/arithmetic.js";
 import type {BillLineValues} from "../model/bill.js";
 import {type Bound, eachBound, type Range} from "../model/estimates.js";
 import {formula, type Rule} from "../model/formula.js";
+import {once} from "../model/once.js";
 import {HOURS_PER_MONTH, MONTHS_PER_YEAR} from "../model/sums.js";
 import {figure, fromTable, type Value} from "../model/value.js";
 import {
@@ -30,16 +31,8 @@ export interface Purchase {
   readonly terms: readonly ("storageGB" | "systemGB" | "iops")[];
 }
 
-const purchases = new WeakMap<Candidate, readonly Purchase[]>();
-
 /** What a candidate consists of: hours of the instance, and its volumes by tiers of price. Found once for each candidate. */
-export function purchasesOf(candidate: Candidate, need: Need, market: Market): readonly Purchase[] {
-  const known = purchases.get(candidate);
-  if (known) return known;
-  const found = findPurchases(candidate, need, market);
-  purchases.set(candidate, found);
-  return found;
-}
+export const purchasesOf = once(findPurchases, (candidate) => [candidate]);
 
 type Tier = Pick<PriceRow, "above" | "upTo">;
 

@@ -1,7 +1,7 @@
 import type {Catalog} from "../catalog/tables.js";
 import {fixedRange, type Range} from "../model/estimates.js";
 import {formula, type Rule} from "../model/formula.js";
-import {keptIn, onceFor} from "../model/once.js";
+import {once} from "../model/once.js";
 import {cents, fractionOf, product, sum} from "../model/sums.js";
 import {choose, figure, fromScenario, type Numbers, type Value} from "../model/value.js";
 import {type CostLineValues, costInput, inputRow, ownSource, type Pricing, pricedLine} from "./pricing.js";
@@ -42,14 +42,12 @@ export function serverSizes({book, scenario}: Pricing): readonly string[] {
   );
 }
 
-const sameServers = onceFor((_catalog: Catalog) => new Map<string, Catalog>());
-
 /** The tables for whoever has servers of a size and buys more of the same; made once for each size. */
-export function withServer(server: string | undefined, catalog: Catalog): Catalog {
+export const withServer = once((server: string | undefined, catalog: Catalog): Catalog => {
   const {prices} = catalog;
   if (server === undefined || !prices) return catalog;
-  return keptIn(sameServers(catalog), server, () => ({...catalog, prices: {...prices, server}}));
-}
+  return {...catalog, prices: {...prices, server}};
+});
 
 /** What is left for virtual machines of what a host has. */
 const leftOver = formula("max(0, {all} − {storage controller} − {hypervisor})");

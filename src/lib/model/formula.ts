@@ -1,4 +1,5 @@
 import {type Calculation, readFormula, workOut} from "./arithmetic.js";
+import {once} from "./once.js";
 
 /**
  * A formula the model uses: how it is written and what it gives. Its terms are numbers of the model. A test works the
@@ -16,30 +17,21 @@ export interface Rule {
   readonly calculation?: (terms: number) => Calculation;
 }
 
-const MOST_READ = 2_000;
-const read = new Map<string, Rule>();
-
 /**
  * A formula as a reader sees it, which gives the number as well: "{machines} × {seconds each} / 3600". What stands in
  * square brackets is there where its term is: "{memory}[ + {of etcd}]".
  *
  * @param names the names of its terms in their order, where that is not the order of the text
  */
-export function formula(text: string, ...names: string[]): Rule {
-  const key = names.length ? [text, ...names].join("|") : text;
-  const known = read.get(key);
-  if (known) return known;
+export const formula = once((text: string, ...names: string[]): Rule => {
   const terms = names.length ? names : [...new Set(Array.from(text.matchAll(/\{([^}]*)\}/g), ([, name = ""]) => name))];
   const place = (name = "") => terms.indexOf(name);
   const write: Rule["write"] = (...given) =>
     text
       .replace(/\[([^\]]*\{([^}]*)\}[^\]]*)\]/g, (_, part, name) => (place(name) < given.length ? part : ""))
       .replace(/\{([^}]*)\}/g, (_, name) => given[place(name)] ?? "");
-  const made = formulaOf(write, terms);
-  if (read.size >= MOST_READ) read.clear(); // some texts hold numbers of a scenario
-  read.set(key, made);
-  return made;
-}
+  return formulaOf(write, terms);
+});
 
 /** The same where the text depends on how many terms there are; those without names are called as their values are. */
 export function formulaOf(write: Rule["write"], names: readonly string[] = []): Rule {
@@ -51,22 +43,16 @@ export function formulaOf(write: Rule["write"], names: readonly string[] = []): 
   return {names, write, calculation, apply: (...terms) => workOut(calculation(terms.length), terms)};
 }
 
-const readIn = new Map<TemplateStringsArray, Rule>();
-
 /**
  * The formula of a template whose terms stand behind their names: `{machines}${machines} × {seconds each}${seconds}`. Terms
  * without names are called as their values are.
  */
-export function formulaIn(template: TemplateStringsArray): Rule {
-  const known = readIn.get(template);
-  if (known) return known;
+export const formulaIn = once((template: TemplateStringsArray): Rule => {
   const parts = template.map((part) => part.replace(/\s+/g, " "));
   const text = parts.join("").trim();
   const withTerms = (terms: readonly string[]) => parts.map((part, index) => part + (terms[index] ?? "")).join("");
-  const made = text.includes("{") ? formula(text) : formulaOf((...terms) => withTerms(terms).trim());
-  readIn.set(template, made);
-  return made;
-}
+  return text.includes("{") ? formula(text) : formulaOf((...terms) => withTerms(terms).trim());
+});
 
 /** Writes terms that belong together, such as pairs of a count and a size. */
 export function inGroups(size: number, terms: readonly string[], write: (...group: string[]) => string): string[] {

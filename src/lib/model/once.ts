@@ -1,34 +1,43 @@
-/** Works something out once for each key. */
-export function once<Key, T>(make: (key: Key) => T): (key: Key) => T {
-  return remembering(new Map<Key, T>(), make);
+/** What is known for some keys: the result for these, and what is known for one key more. */
+interface Memory<T> {
+  isKnown: boolean;
+  result: T | undefined;
+  byObject: WeakMap<object, Memory<T>> | undefined;
+  byValue: Map<unknown, Memory<T>> | undefined;
 }
 
-/** Works something out once for each object, such as a table of data/, and forgets it together with that. */
-export function onceFor<Key extends object, T>(make: (key: Key) => T): (key: Key) => T {
-  return remembering(new WeakMap<Key, T>(), make);
-}
+const empty = <T>(): Memory<T> => ({isKnown: false, result: undefined, byObject: undefined, byValue: undefined});
 
-interface Memory<Key, T> {
-  get(key: Key): T | undefined;
-  set(key: Key, value: T): unknown;
-}
-
-function remembering<Key, T>(made: Memory<Key, T>, make: (key: Key) => T): (key: Key) => T {
-  return (key) => {
-    const known = made.get(key);
-    if (known !== undefined) return known;
-    const value = make(key);
-    made.set(key, value);
-    return value;
+/**
+ * The same function, worked out once for the same arguments. Objects count by identity, and what follows from one is
+ * forgotten with it.
+ *
+ * @param keysOf what the result depends on, where that is not the arguments as they are
+ * @param most beyond so many texts or numbers in the place of one key, all of them are forgotten
+ */
+export function once<Given extends unknown[], T>(
+  make: (...given: Given) => T,
+  keysOf?: NoInfer<(...given: Given) => readonly unknown[]>,
+  most = 2_000
+): (...given: Given) => T {
+  const root = empty<T>();
+  return (...given) => {
+    const keys = keysOf ? keysOf(...given) : given;
+    let memory = root;
+    for (let index = 0; index < keys.length; index++) {
+      const key = keys[index];
+      const known = typeof key === "object" && key ? memory.byObject?.get(key) : memory.byValue?.get(key);
+      memory = known ?? added(memory, key, most);
+    }
+    if (!memory.isKnown) memory.result = make(...given);
+    memory.isKnown = true;
+    return memory.result as T;
   };
 }
 
-/** Works something out where a map does not have it yet; beyond so many entries the map begins anew. */
-export function keptIn<Key, T>(made: Map<Key, T>, key: Key, make: () => T, most = Number.POSITIVE_INFINITY): T {
-  const known = made.get(key);
-  if (known !== undefined) return known;
-  const value = make();
-  if (made.size >= most) made.clear();
-  made.set(key, value);
-  return value;
+function added<T>(memory: Memory<T>, key: unknown, most: number): Memory<T> {
+  const next = empty<T>();
+  if (typeof key === "object" && key) memory.byObject = (memory.byObject ?? new WeakMap()).set(key, next);
+  else memory.byValue = (memory.byValue && memory.byValue.size < most ? memory.byValue : new Map()).set(key, next);
+  return next;
 }

@@ -1,6 +1,7 @@
 import type {RuleRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type Estimate, eachLevel} from "./estimates.js";
+import {once} from "./once.js";
 import {fromTable, type SourcedRow, type Value} from "./value.js";
 
 export function estimateIn<R extends SourcedRow & Estimate>(
@@ -16,20 +17,11 @@ export function layoutConstant(id: string, {layoutConstants}: Catalog): Estimate
   return estimateIn("layouts/constants.csv", layoutConstants, id);
 }
 
-const indexes = new WeakMap<object, Map<string, unknown>>();
+const indexOf = once((rows: readonly {readonly id: string}[]) => new Map(rows.map((row) => [row.id, row])));
 
-/**
- * The row of a table with an id, found in an index that is made once for each table.
- *
- * @throws Error that names file and id where there is no such row.
- */
+/** @throws Error that names file and id where there is no such row. */
 export function rowById<R extends {readonly id: string}>(rows: readonly R[], id: string, file: string): R {
-  let index = indexes.get(rows) as Map<string, R> | undefined;
-  if (!index) {
-    index = new Map(rows.map((row) => [row.id, row]));
-    indexes.set(rows, index);
-  }
-  const row = index.get(id);
+  const row = indexOf(rows).get(id) as R | undefined;
   if (!row) throw new Error(`${file}: ${id} is missing`);
   return row;
 }

@@ -3,7 +3,7 @@ import type {Constant} from "../catalog/demand-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {Role} from "../catalog/vocabulary.js";
 import type {BillLineValues, Notice} from "../model/bill.js";
-import {onceFor} from "../model/once.js";
+import {once} from "../model/once.js";
 import {ruleRow} from "../model/rows.js";
 import {notice, say} from "../model/say.js";
 import {numberOf} from "../model/value.js";
@@ -157,7 +157,7 @@ function extrapolated({scenario}: Unnoticed, sized: readonly SizedPart[], catalo
   return most > known ? [notice(catalog, "extrapolated/fleet", {known, most}, {source}), ...notices] : notices;
 }
 
-const measuredConstants = onceFor((constants: readonly Constant[]) => {
+const measuredConstants = once((constants: readonly Constant[]) => {
   const units = [...new Set(constants.flatMap(({measuredUnit}) => measuredUnit ?? []))];
   return units.map((unit) => [unit, constants.filter((row) => row.measuredUnit === unit)] as const);
 });

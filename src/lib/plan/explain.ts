@@ -4,7 +4,7 @@ import {linesAlike} from "../cost/cost.js";
 import {boughtTotals} from "../cost/hardware.js";
 import {BILL, linesWhere} from "../model/bill.js";
 import {type Explanation, explaining} from "../model/explanation.js";
-import {onceFor} from "../model/once.js";
+import {once} from "../model/once.js";
 import {ruleValue} from "../model/rows.js";
 import {product, sumOfCents, sumValues} from "../model/sums.js";
 import {figure, fromScenario, fromTable, type NumberColumn, placedAt} from "../model/value.js";
@@ -67,23 +67,10 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
   return numberAt(walk(explained, keys, path), path);
 }
 
-interface Explained {
-  readonly catalog: Catalog;
-  readonly explained: PlanValues;
-  readonly find: (path: string) => unknown;
-}
-
-const known = new WeakMap<Plan, Explained>();
-
-/** Made once for all of its numbers that somebody asks about. */
-function explainedOf(planned: Plan, catalog: Catalog): Explained {
-  const before = known.get(planned);
-  if (before?.catalog === catalog) return before;
-  const explained = explaining(() => planWith(planned.scenario, catalog));
-  const made = {catalog, explained, find: finder(explained)};
-  known.set(planned, made);
-  return made;
-}
+const explainedOf = once(({scenario}: Plan, catalog: Catalog) => {
+  const explained: PlanValues = explaining(() => planWith(scenario, catalog));
+  return {explained, find: finder(explained)};
+});
 
 function explainSum(
   list: readonly {readonly id: string}[],
@@ -246,7 +233,7 @@ interface Named {
 }
 
 /** Ids, or else those of the line of the bill, count before metrics, and metrics before roles; of equal names the first. */
-const namesIn = onceFor((list: readonly Named[]): Map<string, unknown> => {
+const namesIn = once((list: readonly Named[]): Map<string, unknown> => {
   const names = new Map<string, unknown>();
   const add = (key: string | undefined, value: unknown) => {
     if (key !== undefined && !names.has(key)) names.set(key, value);

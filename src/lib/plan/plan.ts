@@ -6,7 +6,7 @@ import {costNotices} from "../cost/notices.js";
 import {pricingFor} from "../cost/pricing.js";
 import type {BillLineValues} from "../model/bill.js";
 import type {Range} from "../model/estimates.js";
-import {addLazy, inNumbers, lazy, withLazy} from "../model/value.js";
+import {addLazy, inNumbers, lazy} from "../model/value.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario} from "../scenario/scenario.js";
 import {contextOf, type Part} from "../sizing/context.js";
@@ -42,9 +42,10 @@ export function planWith(input: ScenarioInput, catalog: Catalog): PlanValues {
   return addCost(plan, notices, catalog);
 }
 
-/** A plan that was made without prices, with them. */
-export function withCost(plan: PlanValues, catalog: Catalog): PlanValues {
-  return addCost(withLazy(plan, {notices: () => plan.notices}), () => plan.notices, catalog);
+/** A plan that was made without prices, with them, on the terms of a scenario that sizes the same. */
+export function withCost(plan: PlanValues, scenario: Scenario, catalog: Catalog): PlanValues {
+  const copy: PlanValues = Object.defineProperties({} as PlanValues, Object.getOwnPropertyDescriptors(plan));
+  return addCost(Object.assign(copy, {scenario}), () => plan.notices, catalog);
 }
 
 function addCost(plan: PlanValues, notices: () => PlanValues["notices"], catalog: Catalog): PlanValues {

@@ -4,19 +4,20 @@ import {hasReached} from "../catalog/versions.js";
 import {type DemandFigure, demandFigures, type Provider, perUnits} from "../catalog/vocabulary.js";
 import type {Estimate} from "../model/estimates.js";
 import type {Rule} from "../model/formula.js";
-import {keptIn, once, onceFor} from "../model/once.js";
+import {once} from "../model/once.js";
 import {estimateIn, rowById, ruleValue} from "../model/rows.js";
 import {differenceOf, sumOfProducts, sumValues} from "../model/sums.js";
 import {
+  currentWay,
   estimateOf,
   figure,
   fromScenario,
   fromTable,
-  onceInEachWay,
   placedAt,
   type SourcedRow,
   type Term,
-  type Value
+  type Value,
+  type Way
 } from "../model/value.js";
 import type {ClusterClass, Field} from "../scenario/field-kinds.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
@@ -33,22 +34,18 @@ export interface Context {
   readonly limit: (id: string) => Value;
   readonly counts: UnitCounts;
   readonly input: (key: FieldKey) => Value;
-  /** What follows from the versions of Cluster API and the provider alone, found once for all plans, by a key. */
-  readonly remember: (key: string, find: () => Value | null) => Value | null;
 }
 
 /** What does not depend on the scenario: made once for a catalogue, not for every plan. */
-const sharedOf = onceInEachWay((catalog: Catalog) => ({
+const sharedOf = once((catalog: Catalog, _way: Way) => ({
   constant: once((id: string) => constantOf(id, catalog)),
   rule: once((id: string) => ruleValue(catalog, id)),
   limit: once((id: string) => fromTable(LIMITS, limitRowOf(id, catalog), "value")),
-  foundFor: once((_versions: string) => new Map<string, Value | null>()),
   countsOf: once((provider: Provider) => unitCounts(catalog, provider))
 }));
 
 export function contextOf(scenario: Scenario, catalog: Catalog): Context {
-  const {constant, rule, limit, countsOf, foundFor} = sharedOf(catalog);
-  const found = foundFor(`${scenario.provider} ${scenario.capiVersion} ${scenario.providerVersion}`);
+  const {constant, rule, limit, countsOf} = sharedOf(catalog, currentWay());
   return {
     scenario,
     catalog,
@@ -56,8 +53,7 @@ export function contextOf(scenario: Scenario, catalog: Catalog): Context {
     rule,
     limit,
     counts: countsOf(scenario.provider),
-    remember: (key, find) => keptIn(found, key, find),
-    input: once((key) => {
+    input: once((key: FieldKey) => {
       const {label, unit = ""}: Field = fields[key];
       return fromScenario(key, label, unit, Number(scenario[key]));
     })
@@ -176,9 +172,10 @@ function withPools(load: ClusterLoad, {scenario, catalog}: Context): ClusterLoad
 
 /** The load as Cluster API sees it: machines of pools are none where the provider makes no object for each. */
 export function withMachineObjects(load: ClusterLoad): ClusterLoad {
-  if (!load.pools) return load;
-  const machines = [load.controlPlaneMachines, load.pools.machineObjects];
-  return {...load, machines: sumValues("Machine objects", "machines", machines)};
+  const {id, region, clusters, controlPlaneMachines, workers, machineDeployments, pools} = load;
+  if (!pools) return load;
+  const machines = sumValues("Machine objects", "machines", [controlPlaneMachines, pools.machineObjects]);
+  return {id, region, clusters, machines, controlPlaneMachines, workers, machineDeployments, pools};
 }
 
 export interface PartLoad {
@@ -267,14 +264,10 @@ export function countIn(
   return figure(label, unit, rule, ...terms);
 }
 
-const kindsIn = onceFor((kinds: readonly ObjectKind[]) =>
-  once((provider: Provider) => kinds.filter((row) => row.provider === null || row.provider === provider))
-);
-
 /** The kinds of objects that a provider's clusters have, the same list each time. */
-export function kindsOf({objectKinds}: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] {
-  return kindsIn(objectKinds)(provider);
-}
+export const kindsOf = once(({objectKinds}: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] =>
+  objectKinds.filter((row) => row.provider === null || row.provider === provider)
+);
 
 function ownKinds(catalog: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] {
   return kindsOf(catalog, provider).filter((row) => row.provider === provider && row.customResource);

@@ -4,17 +4,9 @@ import {type TierId, tierIds} from "../catalog/vocabulary.js";
 import {BILL, type SizedRow, sizedRow} from "../model/bill.js";
 import type {Range} from "../model/estimates.js";
 import {formula} from "../model/formula.js";
+import {once} from "../model/once.js";
 import {product} from "../model/sums.js";
-import {
-  choose,
-  figure,
-  fromTable,
-  type NumberColumn,
-  numberOf,
-  onceInEachWay,
-  shownNumber,
-  type Value
-} from "../model/value.js";
+import {choose, figure, fromTable, type NumberColumn, numberOf, shownNumber, type Value} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
 import type {Context, PartLoad} from "./context.js";
 
@@ -33,7 +25,7 @@ export interface FleetTier {
 }
 
 /** The tier of a fleet by clusters and by machines, the larger of the two. Source: S001, Scale Tiers Overview. */
-export const tierOf = onceInEachWay(({catalog, input}: Context): FleetTier => {
+export const tierOf = once(({catalog, input}: Context): FleetTier => {
   const [clusters, machines] = [input("clusters"), input("machines")];
   const byClusters = choose((count) => tierByClusters(count, catalog), clusters);
   const byMachines = choose((count) => tierByMachines(count, catalog), machines);

@@ -4,6 +4,7 @@ import type {PlatformId, Role} from "../catalog/vocabulary.js";
 import {type SizedRow, totalled} from "../model/bill.js";
 import {bounds, type Range} from "../model/estimates.js";
 import {formula} from "../model/formula.js";
+import {once} from "../model/once.js";
 import {largest, sum, sumValues} from "../model/sums.js";
 import {always, choose, figure, fromTable, rangeOf, shownNumber, type Term, type Value} from "../model/value.js";
 import {formatList} from "../text/format.js";
@@ -241,17 +242,15 @@ export function measuredUse(id: PlatformId, {clusters}: Pick<PartLoad, "clusters
   });
 }
 
-type Segment = readonly [PlatformUse, PlatformUse];
-const segments = new WeakMap<PlatformUse, Segment>();
+type Segment = [PlatformUse, PlatformUse];
+const segment = once((...both: Segment) => both);
 
 /** The points on both sides: the same pair each time, as choices are told apart by identity. */
 function segmentFor(clusters: number, points: readonly PlatformUse[]): Segment {
   const next = points.findIndex((point, index) => index > 0 && clusters <= point.clusters);
   const [from, to] = points.slice(next < 0 ? -2 : next - 1);
   if (!from || !to) throw new Error(`${USE}: at least two rows are needed`);
-  const found = segments.get(from) ?? [from, to];
-  segments.set(from, found);
-  return found;
+  return segment(from, to);
 }
 
 /** Whether a platform has nodes of its own kind that carry everything, the control plane with it. */

@@ -1,8 +1,9 @@
 import type {TierId} from "../catalog/vocabulary.js";
 import {apportion, evenShare, regionSeats} from "../model/apportion.js";
 import type {Rule} from "../model/formula.js";
+import {once} from "../model/once.js";
 import {ceilingOfRatio, sum, sumValues} from "../model/sums.js";
-import {always, choose, figure, fromScenario, numberOf, onceInEachWay, type Value} from "../model/value.js";
+import {always, choose, figure, fromScenario, numberOf, type Value} from "../model/value.js";
 import type {ClusterClass} from "../scenario/field-kinds.js";
 import {fields, type layouts, type Scenario} from "../scenario/fields.js";
 import {sumOfClasses} from "../scenario/parse.js";
@@ -170,7 +171,7 @@ export function regionLoads(regions: Scenario["regions"], fleet: PartLoad): Regi
 }
 
 /** However many management clusters are tried. */
-const loadsIn = onceInEachWay(({scenario, input}: Context) =>
+const loadsIn = once(({scenario, input}: Context) =>
   regionLoads(scenario.regions, {clusters: input("clusters"), machines: input("machines")})
 );
 

@@ -1,14 +1,13 @@
 import type {HostedRow, TenantRow} from "../catalog/demand-schemas.js";
 import type {ComponentRow, PlatformRow} from "../catalog/platform-schemas.js";
-import type {Catalog} from "../catalog/tables.js";
 import {type ComponentId, componentIds, type PlatformId, tenantIds} from "../catalog/vocabulary.js";
 import {type SizedRow, totalled} from "../model/bill.js";
 import {type Estimate, eachBound, fixedRange, type Range} from "../model/estimates.js";
 import {formulaOf, inGroups} from "../model/formula.js";
-import {keptIn} from "../model/once.js";
+import {once} from "../model/once.js";
 import {rowById} from "../model/rows.js";
 import {product, productOf, sum, sumOfProducts, sumValues} from "../model/sums.js";
-import {figure, fromScenario, fromTable, onceInEachWay, type Term, type Value} from "../model/value.js";
+import {currentWay, figure, fromScenario, fromTable, type Term, type Value} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
 import {sumOfClasses} from "../scenario/parse.js";
 import type {ClusterLoad, Context, PartLoad} from "./context.js";
@@ -57,14 +56,13 @@ export function platformIdOf({platform, provider, edition}: Scenario): PlatformI
   return edition === "starter" ? "nkp-starter" : "nkp";
 }
 
-const foundPlatforms = onceInEachWay((_catalog: Catalog) => new Map<string, Platform>());
-
-export function platformOf(context: Context): Platform {
-  const {scenario, catalog} = context;
-  const id = platformIdOf(scenario);
-  const key = [id, ...Object.entries(scenario.components), ...Object.entries(scenario.tenants)].join(" ");
-  return keptIn(foundPlatforms(catalog), key, () => withComponents(id, context), 200);
-}
+export const platformOf = once(withComponents, ({scenario, catalog}) => [
+  currentWay(),
+  catalog,
+  platformIdOf(scenario),
+  scenario.components,
+  scenario.tenants
+]);
 
 /** Where the maker says how large its platform is, what it brings is in that figure. */
 function componentsOf({components, tenants}: Scenario, {sizedBy, components: own}: PlatformRow): ComponentId[] {
@@ -77,14 +75,14 @@ function componentsOf({components, tenants}: Scenario, {sizedBy, components: own
   });
 }
 
-function withComponents(id: PlatformId, {scenario, catalog}: Context): Platform {
-  const row = rowById(catalog.platforms, id, PLATFORMS);
+function withComponents({scenario, catalog}: Context): Platform {
+  const row = rowById(catalog.platforms, platformIdOf(scenario), PLATFORMS);
   const all = componentsOf(scenario, row).map((one) => ({
     row: rowById(catalog.components, one, COMPONENTS),
     count: countOf(one, scenario.components[one])
   }));
-  const once = all.filter(({row}) => row.per === "hub");
-  const components = once.filter(({row}) => row.standsFor === null);
+  const onHub = all.filter(({row}) => row.per === "hub");
+  const components = onHub.filter(({row}) => row.standsFor === null);
   const onNodes = all.filter(({row}) => row.per === "node");
   const total = (label: string, list: readonly Component[]) =>
     amountOf((key) => {
@@ -96,7 +94,7 @@ function withComponents(id: PlatformId, {scenario, catalog}: Context): Platform 
   return {
     row,
     components,
-    prometheus: once.find(({row}) => row.standsFor === "prometheus"),
+    prometheus: onHub.find(({row}) => row.standsFor === "prometheus"),
     onNodes,
     fixed: total(`that components of ${row.label} ask for`, steady),
     eachNode: total("on each node", onNodes),

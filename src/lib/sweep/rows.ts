@@ -1,7 +1,7 @@
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
-import {inNumbers, withLazy} from "../model/value.js";
+import {inNumbers} from "../model/value.js";
 import {type Plan, plan, withCost} from "../plan/plan.js";
 import {type FieldKey, fieldKeys, fields, flagOf, type ScenarioInput} from "../scenario/fields.js";
 import {fieldText} from "../scenario/link.js";
@@ -181,8 +181,8 @@ export function planner({prices: _, ...bare}: Catalog, books: PriceBooks): (inpu
     if (!catalog) throw new Error(`price book ${scenario.priceBook} is not loaded`);
     const key = JSON.stringify(physical);
     if (sized?.key !== key) sized = {key, plan: plan(physical, bare)};
-    const planned = withLazy(sized.plan, {scenario: () => scenario});
-    return inNumbers(() => withCost(planned, catalog));
+    const {plan: unpriced} = sized;
+    return inNumbers(() => withCost(unpriced, scenario, catalog));
   };
 }
 

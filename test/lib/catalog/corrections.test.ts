@@ -1,8 +1,8 @@
 import {expect, test} from "vitest";
 import {auditTotals} from "../../../src/lib/catalog/load.js";
-import {evaluate} from "../../../src/lib/model/explanation.js";
 import {explainStated} from "../../../src/lib/plan/explain.js";
 import {catalog, reference} from "../../library.js";
+import {evaluate} from "../../sound.js";
 
 const ids = reference.corrections.map(({id}) => id);
 

@@ -2,12 +2,12 @@ import {expect, test} from "vitest";
 import {failureOf} from "../../../src/lib/failure/failure.js";
 import {explainLayout, explainOption, groupEqualFailures} from "../../../src/lib/layout/compare.js";
 import {layoutsOf} from "../../../src/lib/layout/layouts.js";
-import {evaluate} from "../../../src/lib/model/explanation.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
 import {inputsOf} from "../../inputs-of.js";
 import {catalog, pricedCatalog} from "../../library.js";
+import {evaluate} from "../../sound.js";
 import {withPlaces} from "./book.js";
 import {regionsNamed} from "./fleets.js";
 

@@ -2,15 +2,8 @@ import {expect, test} from "vitest";
 import {certain} from "../../../src/lib/model/estimates.js";
 import {explaining} from "../../../src/lib/model/explanation.js";
 import {formula, formulaOf} from "../../../src/lib/model/formula.js";
-import {
-  figure,
-  fromScenario,
-  inNumbers,
-  lazy,
-  numberOf,
-  onceInEachWay,
-  placedAt
-} from "../../../src/lib/model/value.js";
+import {once} from "../../../src/lib/model/once.js";
+import {currentWay, figure, fromScenario, inNumbers, lazy, numberOf, placedAt} from "../../../src/lib/model/value.js";
 
 test("figure(label, unit) works a formula out, at each level where a term is low, likely and high", () => {
   const each = {low: 1, likely: 2, high: 5};
@@ -39,12 +32,15 @@ test("what is put off until somebody asks is worked out in the way of what it be
   expect(explaining(() => numberOf(placedAt("mc1", three())))).toBe(3);
 });
 
-test("onceInEachWay(make) remembers by object, and in each way by itself", () => {
+test("what is remembered by currentWay() is worked out in each way by itself", () => {
   let made = 0;
-  const clusters = onceInEachWay(({count}: {count: number}) => {
-    made++;
-    return fromScenario("clusters", "Clusters", "", count);
-  });
+  const clusters = once(
+    ({count}: {count: number}) => {
+      made++;
+      return fromScenario("clusters", "Clusters", "", count);
+    },
+    (row) => [currentWay(), row]
+  );
   const row = {count: 2};
   expect([clusters(row), clusters(row)]).toEqual([2, 2]);
   expect(explaining(() => clusters(row))).toMatchObject({value: 2});

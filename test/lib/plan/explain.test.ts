@@ -2,7 +2,7 @@ import fc from "fast-check";
 import {expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {condition} from "../../../src/lib/model/bill.js";
-import {type Explanation, evaluate, explaining} from "../../../src/lib/model/explanation.js";
+import {type Explanation, explaining} from "../../../src/lib/model/explanation.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {type Plan, plan, planWith} from "../../../src/lib/plan/plan.js";
 import {fields} from "../../../src/lib/scenario/fields.js";
@@ -11,7 +11,7 @@ import {escaped} from "../../../src/lib/text/format.js";
 import {inputsOf} from "../../inputs-of.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
-import {soundness} from "../../sound.js";
+import {evaluate, soundness} from "../../sound.js";
 import {tries} from "../../tries.js";
 
 /** Every number of a plan with its path. Texts, flags and the scenario's own words are no numbers. */

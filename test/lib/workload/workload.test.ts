@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {levels} from "../../../src/lib/model/estimates.js";
-import {evaluate} from "../../../src/lib/model/explanation.js";
 import type {Numbers} from "../../../src/lib/model/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {WorkloadFigure} from "../../../src/lib/workload/context.js";
@@ -10,6 +9,7 @@ import {overLimits} from "../../../src/lib/workload/limits.js";
 import {beyondMeasured, explainWorkload, type Workload, workload} from "../../../src/lib/workload/workload.js";
 import golden from "../../golden/workload.json" with {type: "json"};
 import {catalog, reference} from "../../library.js";
+import {evaluate} from "../../sound.js";
 import {tries} from "../../tries.js";
 import {workloadInput} from "../../workload-input.js";
 
