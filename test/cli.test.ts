@@ -34,6 +34,12 @@ test("headroom reads standard input where a flag names -, and says what is empty
   });
   expect(JSON.parse(piped('{"clusters": 7}', "plan", "--scenario", "-").stdout).scenario.clusters).toBe(7);
   expect(JSON.parse(piped(fioFile(fioJob()), "verify", "--fio", "-", "--format", "json").stdout).read.fio).toBe(1);
+  const classes = "name,clusters,control-plane machines,workers\ndev,50,0,3\nprod,100,3,6\n";
+  expect(JSON.parse(piped(classes, "plan", "--classes", "-").stdout).scenario).toMatchObject({
+    clusters: 150,
+    machines: 1_050
+  });
+  expect(piped(classes, "plan", "--classes", "-", "--scenario", "-").stderr).toContain("can be read only once");
   expect(piped("", "config", "--check", "-")).toMatchObject({
     status: 4,
     stderr: "headroom: -: is empty: nothing was checked\n"

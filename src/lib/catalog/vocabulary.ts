@@ -12,6 +12,8 @@ interface InfrastructureProvider {
   readonly readsV1beta2: string;
   /** What it gives its quotas to, and who raises them. */
   readonly quotas?: {readonly holder: "account" | "subscription" | "project"; readonly askedOf: string};
+  /** The Kubernetes that its cloud runs as a service. */
+  readonly managedService?: string;
 }
 
 /**
@@ -34,7 +36,8 @@ export const infrastructureProviders = {
     versions: minors(2, 1, 11),
     builtWith: capiMinors(4, 5, 5, 6, 7, 7, 8, 9, 10, 11, 11),
     readsV1beta2: "v2.10",
-    quotas: {holder: "account", askedOf: "AWS"}
+    quotas: {holder: "account", askedOf: "AWS"},
+    managedService: "EKS"
   },
   gcp: {
     name: "Google Cloud",
@@ -43,7 +46,8 @@ export const infrastructureProviders = {
     versions: minors(1, 3, 12),
     builtWith: minors(1, 3, 12),
     readsV1beta2: "v1.11",
-    quotas: {holder: "project", askedOf: "Google Cloud"}
+    quotas: {holder: "project", askedOf: "Google Cloud"},
+    managedService: "GKE"
   },
   azure: {
     name: "Azure",
@@ -52,7 +56,8 @@ export const infrastructureProviders = {
     versions: minors(1, 7, 26),
     builtWith: capiMinors(3, 3, 4, 4, 5, 5, 6, 6, 7, 7, 8, 9, 9, 10, 10, 11, 12, 13, 13, 13),
     readsV1beta2: "v1.22",
-    quotas: {holder: "subscription", askedOf: "Azure"}
+    quotas: {holder: "subscription", askedOf: "Azure"},
+    managedService: "AKS"
   },
   openstack: {
     name: "OpenStack",
@@ -99,6 +104,11 @@ export function ownProvider(provider: string): Entries[OwnProvider] | undefined 
 export function quotaGiver(provider: string): InfrastructureProvider["quotas"] {
   const known: InfrastructureProvider | undefined = ownProvider(provider);
   return known?.quotas;
+}
+
+export function managedServiceOf(provider: string): string | undefined {
+  const known: InfrastructureProvider | undefined = ownProvider(provider);
+  return known?.managedService;
 }
 
 function capiMinors(...minors: readonly number[]): readonly string[] {

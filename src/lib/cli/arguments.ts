@@ -2,6 +2,7 @@ import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import {MOST_COMPARED} from "../compare/comparison.js";
 import {fieldKeys, fields, flagOf, type ScenarioInput} from "../scenario/fields.js";
 import {parseField} from "../scenario/parse.js";
+import {runsOnNamed} from "../scenario/runs-on.js";
 import {formatList} from "../text/format.js";
 import {readNumber} from "../text/numbers.js";
 import {optionNamed, splitList} from "../text/parse.js";
@@ -61,6 +62,7 @@ const fileFlags: readonly string[] = [
   "cluster",
   "book",
   "check",
+  "classes",
   "growth",
   "milestones",
   "key-file",
@@ -275,18 +277,21 @@ function failure(part: string, text: string): FailOn {
   throw new Error(`--fail-on ${usd ? read.problem : `${FAIL_ON}, got ${JSON.stringify(text)}`}`);
 }
 
-/** The name of a file that a spreadsheet saves; no list of classes ends like that. */
-const TABLE_FILE = /\.(?:csv|tsv|txt|xlsx)$/i;
+/** A file that a spreadsheet saves, standard input, or a path such as /dev/fd/63: no list of classes is written like that. */
+const TABLE_FILE = /\.(?:csv|tsv|txt|xlsx)(?:\.gz)?$|^-$|^[^:/]*\/[^:]*$/i;
 
 export type Options = ReturnType<typeof options>;
 
 function options(flags: Flags) {
-  const input: Record<string, unknown> = {};
+  let input: Record<string, unknown> = {};
   for (const [flag, text] of flags) {
     if (otherFlags.includes(flag) || (flag === "classes" && TABLE_FILE.test(text))) continue;
     const key = fieldOf(flag);
     if (!key) throw new Error(`unknown flag --${flag}; see --help`);
-    input[key] = accepted(flag, parseField(fields[key], text));
+    const choice = key === "provider" ? runsOnNamed(text) : undefined;
+    if (choice)
+      input = {...choice.input, ...input}; // a flag of its own wins, wherever it stands
+    else input[key] = accepted(flag, parseField(fields[key], text));
   }
   const [scenario, cluster, book, confirmed, classes = ""] = [
     "scenario",

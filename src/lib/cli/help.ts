@@ -6,6 +6,7 @@ import {type GrowthKey, growthFields, growthKeys} from "../growth/fields.js";
 import {riskFields} from "../risk/link.js";
 import {type Field, specialValueOf} from "../scenario/field-kinds.js";
 import {fieldKeys, fields, flagOf} from "../scenario/fields.js";
+import {runsOnChoices} from "../scenario/runs-on.js";
 import {sweepFormats} from "../sweep/rows.js";
 import {compareFormats, configFormats, explainFormats, planFormats, printable, verifyFormats} from "./arguments.js";
 import {growFlagOf, growFormats, growRows, riskFormats, riskOutcomes, riskRows} from "./command-arguments.js";
@@ -13,6 +14,7 @@ import {exitCodeLines} from "./exit-codes.js";
 
 export function helpText(): string {
   const flags = fieldKeys.map((key) => `  --${flagOf(key).padEnd(26)} ${fields[key].help} ${takes(fields[key])}`);
+  const services = runsOnChoices.flatMap(({id, input}) => (input.managedControlPlane ? id : []));
   const growth = growthKeys.flatMap((key) => (key === "milestones" ? [] : [describeGrowth(key)]));
   return `Headroom plans the management clusters of a Kubernetes Cluster API fleet.
 
@@ -34,6 +36,7 @@ Flags (one FILE can be -, for standard input):
   --scenario FILE        a scenario or plan saved as JSON; flags override it
   --cluster FILE         what the script of headroom cluster wrote about a running management cluster: its fleet, its nodes and
                          what was measured there; scenario and flags override it
+  --provider SERVICE     ${services.join(", ")}: the provider with managed pools and managed control planes, that of the management cluster too
   --book FILE            your own price book as CSV or Excel workbook, with the columns that the cost page writes
   --confirm-prices LIST  ids of prices that are right though a hundred times off Headroom's, or all: no warning is given
                          for them

@@ -1,5 +1,6 @@
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
+import {managedServiceOf} from "../catalog/vocabulary.js";
 import {toCents} from "../model/arithmetic.js";
 import {ruleRow} from "../model/rows.js";
 import {say} from "../model/say.js";
@@ -79,6 +80,19 @@ export const optionalTiers = (planned: Plan, catalog: Catalog) =>
   tierRows(planned, catalog).flatMap(({added, input, ...row}) => (added && input ? [{...row, added, input}] : []));
 
 export type OptionalTier = ReturnType<typeof optionalTiers>[number];
+
+/**
+ * The management cluster itself on the managed Kubernetes of the cloud whose prices the plan has, where it does not run there
+ * yet. `month` is what the plan then costs more, in USD: below zero it is saved.
+ */
+export function managedOffer(planned: Plan, catalog: Catalog) {
+  const {scenario, cost} = planned;
+  const name = cost && managedServiceOf(cost.priceBook);
+  if (!name || scenario.managedControlPlane) return undefined;
+  const input = {managedControlPlane: true} satisfies ScenarioInput;
+  const {month} = addedBy(planned, plan({...scenario, ...input}, catalog));
+  return month === undefined ? undefined : {name, input, month};
+}
 
 function addedBy(before: Plan, after: Plan): Added {
   const [less, more] = [hardwareOf(before), hardwareOf(after)];

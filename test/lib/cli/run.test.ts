@@ -115,3 +115,14 @@ test("headroom refuses a price that no book has, and leaves one of a file to a n
   await expect(wrong("sweep --clusters 1,2 --prices onprem/server-uds:1")).rejects.toThrow(/of a price book/);
   await expect(wrong("sweep --clusters 1,2 --scenario a.json --job 2 --image a", files)).rejects.toThrow(/server-uds/);
 });
+
+test("headroom explain --format json has the formula and its numbers on every level that has terms", async () => {
+  const told = JSON.parse(await headroom("explain totals.nodes.plan --clusters 300 --format json"));
+  const levels = [told];
+  for (const level of levels) levels.push(...(level.terms ?? []));
+  expect(levels.length).toBeGreaterThan(20);
+  expect(levels.filter((level) => "rule" in level || (level.terms && !(level.formula && level.substituted)))).toEqual(
+    []
+  );
+  expect(told.substituted).toBe(told.terms.map(({value}: {value: number}) => value).join(" + "));
+});

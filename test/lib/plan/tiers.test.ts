@@ -1,6 +1,7 @@
 import {expect, test} from "vitest";
+import {planText} from "../../../src/lib/export/terminal.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {optionalTiers, tierRows} from "../../../src/lib/plan/tiers.js";
+import {managedOffer, optionalTiers, tierRows} from "../../../src/lib/plan/tiers.js";
 import {pricedCatalog} from "../../library.js";
 
 test("tierRows(plan) has a row for what is off, with what it adds once it is switched on, and in no total", async () => {
@@ -29,4 +30,20 @@ test("optionalTiers(plan) has no price below nothing where new servers have room
   const catalog = await pricedCatalog("onprem");
   const optional = optionalTiers(plan({clusters: 60, hosts: "new"}, catalog), catalog);
   expect(optional.map(({added}) => added.month)).toEqual([0, 0, 0, 0, 0]);
+});
+
+test("managedOffer(plan) is the fee of the cloud in place of what the control plane costs, and only where there is one to take", async () => {
+  const catalog = await pricedCatalog("azure");
+  const planned = plan({clusters: 12, provider: "azure"}, catalog);
+  const offer = managedOffer(planned, catalog);
+  const managed = plan({clusters: 12, provider: "azure", managedControlPlane: true}, catalog);
+  const saved = (planned.cost?.month.plan ?? 0) - (managed.cost?.month.plan ?? 0);
+  expect(saved).toBeGreaterThan(100);
+  expect(offer).toEqual({name: "AKS", input: {managedControlPlane: true}, month: expect.closeTo(-saved, 2)});
+  expect(planText(planned, catalog)).toContain(
+    `On AKS the management cluster itself would cost ${Math.round(saved)} USD a month less`
+  );
+  expect(managedOffer(managed, catalog)).toBeUndefined();
+  const own = await pricedCatalog("onprem");
+  expect(managedOffer(plan({provider: "azure", priceBook: "onprem"}, own), own)).toBeUndefined();
 });
