@@ -2,94 +2,8 @@ import type {ConfigComponent} from "../../catalog/flags.js";
 import type {ConfigTables} from "../../catalog/tables.js";
 import {infrastructureProviders, ownProviders} from "../../catalog/vocabulary.js";
 import {rowsOf} from "../flags.js";
-
-/** A line of a text with those above and beside it by its depth, so that YAML, JSON, units and scripts are read alike. */
-export interface Line {
-  readonly number: number;
-  /** What stands before its colon, or "". */
-  readonly key: string;
-  /** What stands behind the key, or the whole line; "" for an item of a list that has lines of its own. */
-  readonly value: string;
-  readonly depth: number;
-  /** The line that it lies below; undefined for the text as a whole. */
-  readonly above?: Line | undefined;
-  /** The lines of its block by their keys. */
-  readonly beside: ReadonlyMap<string, Line>;
-  /** The last word above it that stood alone in its block and says whose the flags after it are. */
-  readonly heading: string;
-  below: Map<string, Line>;
-  headingBelow: string;
-}
-
-/** Definitions, second copies of an object and prose, which tell of flags and set none. */
-const PROSE =
-  /^["']?(?:openAPIV3Schema|description|annotations|managedFields|status)["']?:|^(?:Description|Documentation)=/;
-const KEY = /^["']?([^\s"':{}[\]]+)["']?:(?:\s+(.*))?$/;
-
-/** @param isHeading whether a word that stands alone says whose the flags after it are */
-export function linesOf(text: string, isHeading: (word: string) => boolean): Line[] {
-  const lines: Line[] = [];
-  const root = {number: 0, key: "", value: "", depth: -1, beside: new Map(), heading: ""};
-  let last: Line = {...root, below: new Map(), headingBelow: ""};
-  let commandDepth: number | undefined;
-  let proseDepth = Number.POSITIVE_INFINITY;
-
-  function add(number: number, content: string, depth: number): void {
-    let above = last;
-    while (above.above && above.depth >= depth) above = above.above;
-    const [, key = "", written = ""] = KEY.exec(content) ?? ["", "", content];
-    const value = written.replace(/^[[\]{},]+$/, ""); // brackets alone open or close a block
-    if (above.below.has(key)) [above.below, above.headingBelow] = [new Map(), ""]; // another document begins
-    const {below: beside, headingBelow: heading} = above;
-    last = {number, key, value, depth, above, beside, heading, below: new Map(), headingBelow: ""};
-    if (key) above.below.set(key, last);
-    if (isHeading(plain(content))) above.headingBelow = plain(content);
-    lines.push(last);
-  }
-
-  for (const [index, written] of codeOf(text).entries()) {
-    const content = written.replace(/(?:^|\s)#.*$/, "").trim();
-    const depth = Math.max(written.search(/\S/), commandDepth === undefined ? 0 : commandDepth + 0.1);
-    if (!content || depth > proseDepth) continue;
-    commandDepth = content.endsWith("\\") ? (commandDepth ?? depth) : undefined;
-    proseDepth = PROSE.test(content) ? depth : Number.POSITIVE_INFINITY;
-    if (depth === proseDepth) continue;
-    const [dash = ""] = /^-\s+/.exec(content) ?? [];
-    const own = content.slice(dash.length);
-    const isMap = KEY.test(own);
-    if (dash) add(index + 1, isMap ? "" : own, depth + 0.5); // below its key, also where it is no deeper
-    if (!dash || isMap) add(index + 1, own, depth + dash.length);
-  }
-  return lines;
-}
-
-/** The lines of a text. Of Markdown only those of its blocks of code, as its prose tells of flags and sets none. */
-function codeOf(text: string): string[] {
-  const lines = spread(text)
-    .replaceAll("\t", "  ")
-    .split(/\r\n?|\n/);
-  const isFence = (line: string) => /^(?:```|~~~)/.test(line);
-  let isCode = !lines.some(isFence);
-  return lines.map((line) => {
-    if (isFence(line)) isCode = !isCode;
-    return isCode && !isFence(line) ? line : "";
-  });
-}
-
-/** JSON that stands on one line is put on many. */
-function spread(text: string): string {
-  if (!/^\s*[[{].*[\]}]\s*$/.test(text)) return text;
-  try {
-    return JSON.stringify(JSON.parse(text), null, 2);
-  } catch {
-    return text;
-  }
-}
-
-const LONGEST_NAME = 253;
-
-/** A name without quotes and what else stands around it; a longer text is none. */
-export const plain = (text = "") => (text.length > 2 * LONGEST_NAME ? "" : text.replace(/^["'\s]+|["',:\s]+$/g, ""));
+import {type Line, partsOf, plain} from "./lines.js";
+import {managerFlag, providerName} from "./operator.js";
 
 export interface FlagUse {
   readonly component: ConfigComponent;
@@ -159,32 +73,34 @@ export function findFlags(text: string, tables: ConfigTables) {
   const names = namesOf(text, tables);
   const flags: FlagUse[] = [];
   const unknown = new Map<string, UnknownContainer>();
-  const loose = new Map<Line | undefined, LooseFlag[]>();
-  const lines = linesOf(text, (word) => names.has(word));
-  const addUnknown = (name: string, {number}: Line, more = 1) => {
+  const loose = new Map<string, LooseFlag[]>();
+  const [accounts, made]: [AccountUse[], Set<string>] = [[], new Set()];
+  const addUnknown = (name: string, {number}: Line) => {
     const {line, flags} = unknown.get(name) ?? {line: number, flags: 0};
-    unknown.set(name, {name, flags: flags + more, line});
+    unknown.set(name, {name, flags: flags + 1, line});
   };
-  for (const line of lines) {
-    const {key, value, above, below} = line;
-    if (key === "manager" && above?.key === "spec" && below.size)
-      addUnknown("fields of spec.manager", line, below.size);
+  const read = (line: Line) => {
+    const {value, above} = line;
     if (/xtraArgs\b/.test(value)) addUnknown("extraArgs within a line", line);
-    for (const {before, isWeak, ...flag} of flagsOn(line)) {
+    for (const {before, isWeak, name, value, hasValue} of flagsOn(line)) {
       const owner = ownerOf(line, before, names);
       const {component, program} = owner ?? {};
-      const use = {...flag, isGuess: program !== undefined};
-      const isOwn = component && ((!isWeak && !program) || isListed({component, name: flag.name}, tables));
-      if (isOwn) flags.push({...use, component, ...versionsOf(line, component, names)});
+      const use = {name, value, hasValue, line: line.number, isGuess: program !== undefined};
+      const isOwn = component && ((!isWeak && !program) || isListed({component, name}, tables));
+      if (isOwn) flags.push({component, ...use, ...versionsOf(line, component, names)});
       else if (isWeak) continue;
       else if (owner) addUnknown(program ?? owner.name, line);
       else {
         const list = above?.key || above?.value ? above : above?.above; // that of its item
-        if (loose.get(list)?.push(use) === undefined) loose.set(list, [use]);
+        const place = `${list?.number} ${list?.depth}`;
+        if (loose.get(place)?.push(use) === undefined) loose.set(place, [use]);
       }
     }
-  }
-  return {flags, loose: [...loose.values()], unknown: [...unknown.values()], accounts: accountsOf(lines)};
+    accounts.push(...accountsOn(line, made));
+  };
+  for (const lines of partsOf(text, (word) => names.has(word))) lines.forEach(read);
+  const others = accounts.filter(({namespace, name}) => !made.has(`${namespace}/${name}`));
+  return {flags, loose: [...loose.values()], unknown: [...unknown.values()], accounts: others};
 }
 
 const VALUE = String.raw`"(?:(?!--)[^"'])*"|'(?:(?!--)[^"'])*'|(?:\$\{[^{}]*\}|\{\{[^{}]*\}\}|\$\([^()]*\)|[^\s"'\x60])+`;
@@ -195,14 +111,15 @@ const FLAG = new RegExp(
 
 /** Words with two dashes, and those with one, as etcd takes them: they are flags only where the catalogue lists them. */
 function flagsOn(line: Line) {
-  const text = withDashes(line);
+  const text = managerFlag(line) ?? withDashes(line);
+  if (!text.includes("-")) return [];
   const first = text.search(/(?<![\w./$-])--[A-Za-z]/);
   const before = first < 0 ? text : text.slice(0, first);
   return [...text.matchAll(FLAG)].map(([, dashes, name, equals, given, next]) => {
     const written = (given ?? next ?? "").replace(/[,;\]]+[}\],]*$/, "");
     const value = written.replace(/^(["'])(.*)\1$/, "$2");
     const hasValue = equals !== undefined || next !== undefined;
-    return {name: `--${name}`, value, hasValue, line: line.number, before, isWeak: dashes === "-"};
+    return {name: `--${name}`, value, hasValue, before, isWeak: dashes === "-"};
   });
 }
 
@@ -237,6 +154,7 @@ function ownerOf(line: Line, before: string, names: Names): Owner | undefined {
   for (let at: Line | undefined = line; at; at = at.above) {
     isInMap ||= FLAG_MAP.test(at.key);
     const command = at === line || at.key ? undefined : programIn(at.value, names);
+    if (at.above?.key === "additionalDeployments") return {name: `Deployment ${at.key}`};
     const owner = command ?? keyOwner(at.key, isInMap, names) ?? containerOwner(at, names) ?? workloadOwner(at, names);
     if (owner) return owner;
     if (at !== line && !SILENT.test(at.key)) outermost = at.key;
@@ -245,7 +163,8 @@ function ownerOf(line: Line, before: string, names: Names): Owner | undefined {
 }
 
 /** What may stand before a program on its line; behind another word it may be an argument of that. */
-const PREFIX = /^(?:Exec\w*|Environment|exec|sudo|env|nohup|nice|time|hyperkube|[A-Z_]+|[-@].*)$/;
+const PREFIX =
+  /^(?:Exec\w*|Environment|exec|sudo|env|nohup|nice|time|hyperkube|(?:\S*\/)?(?:ba|da|a)?sh|[A-Z_]+|[-@].*)$/;
 
 function programIn(text: string, names: Names): Owner | undefined {
   const words = text
@@ -261,7 +180,10 @@ function programIn(text: string, names: Names): Owner | undefined {
     if (byVariable) return byVariable;
   }
   const name = words[first];
-  return name === undefined ? undefined : {name};
+  // every provider's program is /manager: its container or Deployment says whose it is
+  return name === undefined || name === "manager" || words.some((word) => /^\.?\/manager$/.test(word))
+    ? undefined
+    : {name};
 }
 
 const programs = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "etcd"] as const;
@@ -295,11 +217,10 @@ function workloadOwner({beside}: Line, names: Names): Owner | undefined {
   if (!metadata || !written) return undefined;
   const name = written.replace(/^\{\{.*\}\}-/, "").replace(/(-controller-manager)-.*$/, "$1");
   const labels = [...(metadata.get("labels")?.below.values() ?? [])].map(({value}) => plain(value));
-  const known = [name, ...(name === "controller-manager" ? labels : [])].find((word) => names.has(word)) ?? "";
-  return {
-    name: `${plain((beside.get("kind") ?? metadata.get("kind"))?.value)} ${written}`,
-    component: names.get(known)
-  };
+  const kind = plain((beside.get("kind") ?? metadata.get("kind"))?.value);
+  const provider = providerName(kind, name);
+  const known = [provider ?? name, ...(name === "controller-manager" ? labels : [])].find((word) => names.has(word));
+  return {name: `${kind} ${written}`, component: names.get(known ?? "")};
 }
 
 /** The image beside a line by its last name, without `controller` as CAPX has it and without who hardened it, and its version. */
@@ -324,7 +245,7 @@ function versionsOf(line: Line, component: ConfigComponent, names: Names): Pick<
     const image = imageOf(beside);
     const isOfAll = component.startsWith("kube") && /^(?:hyperkube|kubernetes)$/.test(image.name);
     if (isOfAll || names.get(image.name) === component) version ??= image.version;
-    if (key === "deployment") version ??= versionIn(beside.get("version")?.value);
+    if (key === "deployment" || key === "manager") version ??= versionIn(beside.get("version")?.value);
     const isCluster = /^(?:kubeadmConfigSpec|serverConfig|agentConfig)$/.test(key);
     kubernetes ??= beside.has("enabledIf")
       ? ""
@@ -339,17 +260,14 @@ export interface AccountUse {
   readonly line: number;
 }
 
-/** Service accounts that users and subjects name, without those that the text makes itself. */
-function accountsOf(lines: readonly Line[]): AccountUse[] {
-  const made = new Set<string>();
-  const accounts = lines.flatMap(({key, value, number: line, above, beside}): AccountUse[] => {
-    const users = [...value.matchAll(/system:serviceaccount:([a-z0-9-]+):([a-z0-9.-]+)/g)];
-    if (users.length) return users.map(([, namespace = "", name = ""]) => ({namespace, name, line}));
-    const isAccount = (above?.key ? above.beside : beside).get("kind")?.value.includes("ServiceAccount");
-    const [namespace, name] = [plain(beside.get("namespace")?.value), plain(value)];
-    if (key !== "name" || !isAccount || !namespace) return [];
-    if (above?.key === "metadata") made.add(`${namespace}/${name}`);
-    return [{namespace, name, line}];
-  });
-  return accounts.filter(({namespace, name}) => !made.has(`${namespace}/${name}`));
+/** Service accounts that a user or a subject names. Those that the text makes itself are added to `made`. */
+function accountsOn({key, value, number: line, above, beside}: Line, made: Set<string>): AccountUse[] {
+  const users = value.includes("system:")
+    ? [...value.matchAll(/system:serviceaccount:([a-z0-9-]+):([a-z0-9.-]+)/g)]
+    : [];
+  if (users.length) return users.map(([, namespace = "", name = ""]) => ({namespace, name, line}));
+  if (key !== "name" || !(above?.key ? above.beside : beside).get("kind")?.value.includes("ServiceAccount")) return [];
+  const [namespace, name] = [plain(beside.get("namespace")?.value), plain(value)];
+  if (above?.key === "metadata") made.add(`${namespace}/${name}`);
+  return namespace ? [{namespace, name, line}] : [];
 }

@@ -1,5 +1,6 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {expect, test} from "vitest";
+import {parseAllDocuments, stringify, visit} from "yaml";
 import {checkFlags, checkText} from "../../../../src/lib/config/check/check.js";
 import {variable} from "../../../../src/lib/config/context.js";
 import {everyFile} from "../../../../src/lib/config/files.js";
@@ -26,9 +27,11 @@ const fixtures: Readonly<Record<string, readonly [sentence: string, ...wrong: (r
     [20, "capa", "--feature-gates", "unknown-gate"]
   ],
   "operator.yaml": [
-    "3 flags of 1 component checked; 2 containers unknown: 3 are wrong.",
+    "6 flags of 1 component checked; 1 container unknown: 5 are wrong.",
     [12, "core", "--machine-concurrency", "bad-value"],
     [13, "core", "--label-selector", "wrong"],
+    [19, "core", "--max-concurrent-reconciles", "unknown"],
+    [20, "core", "--feature-gates", "unknown-gate"],
     [35, "core", "--no-such-flag", "unknown"]
   ],
   "kubeadm-v1beta3.yaml": [
@@ -161,6 +164,108 @@ test("checkText(what only looks like a component) leaves sidecars, other workloa
   });
 });
 
+const IMAGE = "registry.k8s.io/cluster-api/cluster-api-controller:v1.9.3";
+const ADD = {op: "add", path: "/spec/template/spec/containers/0/args/-", value: "--nonsense=1"};
+const target = {kind: "Deployment", name: "capi-controller-manager"};
+const inBraces = (value: unknown, lineWidth = 0) => stringify(value, {collectionStyle: "flow", lineWidth}).trim();
+const indented = (text: string, blanks: number) => text.replace(/^/gm, " ".repeat(blanks));
+
+test.each([
+  [
+    "a container in braces",
+    deployment("a", `{name: manager, image: "${IMAGE}", args: ["--leader-elect", "--nonsense=1"]}`)
+  ],
+  [
+    "braces over several lines",
+    deployment("a", `{args: [--nonsense=1],\n        image: ${IMAGE},\n        name: manager}`)
+  ],
+  [
+    "metadata in braces",
+    "kind: Deployment\nmetadata: {name: capi-controller-manager}\nspec: {template: {spec: {containers: [{name: manager, args: [--nonsense=1]}]}}}"
+  ],
+  [
+    "a shell in a list",
+    deployment(target.name, 'name: manager\n        command: [sh, -c, "exec /manager --nonsense=1"]')
+  ],
+  [
+    "a shell's command as an item",
+    deployment(
+      target.name,
+      "name: manager\n        command:\n        - /bin/sh\n        - -c\n        - /manager --nonsense=1"
+    )
+  ],
+  [
+    "a shell's script",
+    deployment(
+      target.name,
+      'command: ["/bin/bash", "-c"]\n        args:\n        - |\n          cd / && exec /manager \\\n            --nonsense=1'
+    )
+  ]
+])("checkText(%s) knows whose flags they are", (_, text) => {
+  expect(check(text).findings).toMatchObject([
+    {component: "core", name: "--nonsense", problem: "unknown", isGuess: false}
+  ]);
+  expect(check(text).checked).toMatchObject([{guessed: 0, versions: [text.includes(IMAGE) ? "v1.9.3" : newest.capi]}]);
+});
+
+test("checkText(a kustomization) finds the same in every spelling of target and patch", () => {
+  const targets = [`\n${indented(stringify(target), 4).trimEnd()}`, inBraces(target), JSON.stringify(target)];
+  const patches = [
+    stringify([ADD]),
+    `- ${inBraces(ADD)}`,
+    inBraces([ADD]),
+    inBraces([ADD], 30),
+    JSON.stringify([ADD]),
+    JSON.stringify([ADD], null, 2)
+  ];
+  const written = [...patches.map((patch) => `|-\n${indented(patch, 4)}`), `'${JSON.stringify([ADD])}'`];
+  for (const one of targets)
+    for (const patch of written)
+      for (const text of [
+        `patches:\n- target: ${one}\n  patch: ${patch}`,
+        `patches:\n- patch: ${patch}\n  target: ${one}`
+      ])
+        expect(check(text).findings, text).toMatchObject([{component: "core", name: "--nonsense", value: "1"}]);
+});
+
+test("checkText(a fixture, with all that lies below some depth in braces) finds what it finds in blocks", () => {
+  const found = (text: string) => named(text).map(([, ...finding]) => finding);
+  for (const name of ["capx-components.yaml", "core-components.yaml", "kubeadm-v1beta3.yaml", "control-plane.yaml"])
+    for (const depth of [2, 4, 6, 8, 10]) {
+      const documents = parseAllDocuments(fixture(name)).map((document) => {
+        visit(document, {
+          Collection(_, node, path) {
+            node.flow = path.length > depth;
+          }
+        });
+        return document.toString({lineWidth: 0, doubleQuotedAsJSON: true});
+      });
+      expect(found(documents.join("---\n")), `${name} ${depth}`).toEqual(found(fixture(name)));
+    }
+});
+
+test("checkText(a provider of cluster-api-operator) knows it by kind and name, and reads the fields of its manager as flags", () => {
+  const provider = (kind: string, name: string, spec: string) =>
+    `kind: ${kind}\nmetadata: {name: ${name}}\nspec:\n  ${spec}\n`;
+  const args = 'deployment: {containers: [{name: manager, args: {"--kube-api-qps": many}}]}';
+  expect(named(provider("ControlPlaneProvider", "kubeadm", args))).toEqual([[4, "kcp", "--kube-api-qps", "bad-value"]]);
+  expect(named(provider("BootstrapProvider", "kubeadm", args))).toEqual([[4, "cabpk", "--kube-api-qps", "bad-value"]]);
+  expect(named(provider("BootstrapProvider", "talos", args))).toEqual([]);
+  const workers = "manager: {controller: {groupKindConcurrency: {AzureMachine: many}}}";
+  const beside = `additionalDeployments:\n    azureserviceoperator-controller-manager: {${args}}`;
+  const azure = provider("InfrastructureProvider", "azure", `${workers}\n  ${beside}`);
+  expect(named(azure)).toEqual([[4, "capz", "--azuremachine-concurrency", "bad-value"]]);
+  expect(check(azure).unknown).toMatchObject([{flags: 1, line: 6}]);
+  const own = deployment(
+    "capi-operator-controller-manager",
+    "name: manager\n        args: [--leader-elect, --watch-configsecret]"
+  );
+  expect([named(own), check(own).unknown]).toEqual([
+    [],
+    [{name: "Deployment capi-operator-controller-manager", flags: 2, line: 9}]
+  ]);
+});
+
 test("checkText(a list) takes the component of its heading, or else the one that lists most of its flags", () => {
   const list = "--kubeadmcontrolplane-concurrency=10\n--kube-api-qps=many\n";
   expect(check(list).checked).toMatchObject([{component: "kcp", flags: 2, guessed: 2}]);
@@ -220,7 +325,25 @@ test("checkText(values that variables have unless they are set) checks those, an
 test("checkText(hostile text) takes time by its length alone", () => {
   const blanks = " ".repeat(80_000);
   const texts = [blanks, `kind:${blanks}ServiceAccount`, `- kind: ${blanks}\n  name: a`, `--a=${"<".repeat(80_000)}`];
-  const repeated = ["'", '"', "$(", "{{", "${", "[", "--a ", "--a=", '--a="', "- - ", "a: ", "--a\n", "x:\n"];
+  const repeated = [
+    "'",
+    '"',
+    "$(",
+    "{{",
+    "${",
+    "[",
+    "--a ",
+    "--a=",
+    '--a="',
+    "- - ",
+    "a: ",
+    "--a\n",
+    "x:\n",
+    "{a: ",
+    "{a: [",
+    '{a: "',
+    "[{a: b},\n "
+  ];
   for (const text of [...texts, ...repeated.map((piece) => piece.repeat(10_000))]) expect(check(text).wrong).toBe(0);
   expect(check("__proto__:\n  args: [--a]\nconstructor:\n  extraArgs: [--b]\ntoString-arg: [c=1]\n").wrong).toBe(0);
 });
