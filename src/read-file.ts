@@ -59,7 +59,7 @@ function partsOf(file: number, most: number): Buffer {
   let size = 0;
   for (let read = next(file); read; read = next(file)) {
     size += read;
-    refuse(size, most);
+    if (size > most) refuse(Number.POSITIVE_INFINITY, most);
     parts.push(Buffer.from(part.subarray(0, read)));
   }
   return Buffer.concat(parts);
@@ -86,7 +86,7 @@ function unpacked(bytes: Buffer, most: number): Buffer {
   try {
     return gunzipSync(bytes, {maxOutputLength: most});
   } catch (error) {
-    if (error instanceof RangeError) refuse(most + 1, most);
+    if (error instanceof RangeError) refuse(Number.POSITIVE_INFINITY, most);
     throw new Error(`cannot be unpacked: ${messageOf(error)}`);
   }
 }

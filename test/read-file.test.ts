@@ -25,8 +25,8 @@ test("readFile(path) names the line that is in an older code page instead of cha
 });
 
 test("readFile(path, most) says how large a file may be, packed or without a size of its own", () => {
-  expect(() => readFile(written("x".repeat(11)), 10)).toThrowError("must be at most 0 MB, got 0 MB");
-  expect(() => readFile("/dev/zero", 3_000_000)).toThrowError("must be at most 3 MB, got 4 MB");
+  expect(() => readFile(written("x".repeat(11)), 10)).toThrowError(/^must be at most 0 MB$/);
+  expect(() => readFile("/dev/zero", 3_000_000)).toThrowError(/^must be at most 3 MB$/);
   expect(() => readFile(written(gzipSync(Buffer.alloc(9_000_000))), 3_000_000)).toThrowError("must be at most 3 MB");
   expect(() => readFile(written(gzipSync("x").subarray(0, 12)))).toThrowError(
     "cannot be unpacked: unexpected end of file"

@@ -1,9 +1,11 @@
 import {readFileSync} from "node:fs";
 import {expect, test} from "vitest";
+import {cloudProviders} from "../src/lib/catalog/price-books.js";
 import {plan} from "../src/lib/plan/plan.js";
-import type {Scenario, ScenarioInput} from "../src/lib/scenario/fields.js";
+import {capiVersions, fieldKeys, fields, type Scenario, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {parseScenarioFile} from "../src/lib/scenario/file.js";
-import {parseLink} from "../src/lib/scenario/link.js";
+import {parseLink, parseStoredLink} from "../src/lib/scenario/link.js";
+import {mayBeOfFirstTwo} from "../src/lib/scenario/released.js";
 import {completeScenario} from "../src/lib/scenario/scenario.js";
 import {catalog} from "./library.js";
 
@@ -21,7 +23,8 @@ function writtenBy(version: number): {defaults: Scenario; scenarios: Written[]} 
 }
 
 /** As the version that wrote it took it: opened so at once, or offered beside the reading of today. */
-const opened = ({input, older}: ReturnType<typeof parseLink>, version: number) => (version < 3 && older) || input;
+const opened = ({input, readings = []}: ReturnType<typeof parseLink>, version: number) =>
+  (version < 3 && readings.find(({written}) => written.startsWith('"version"'))?.input) || input;
 
 test.each([1, 2, 3])("a link or file of version %i opens with the fleet and the inputs that it had", (version) => {
   const {defaults, scenarios} = writtenBy(version);
@@ -47,3 +50,32 @@ test.each([1, 2, 3])(
     expect(same.length).toBeGreaterThan(scenarios.length / 2);
   }
 );
+
+test("the older reading is offered for no field that the first two versions lacked, and for each that they had", () => {
+  const {defaults} = writtenBy(2);
+  expect(fieldKeys.filter((key) => mayBeOfFirstTwo({[key]: fields[key].default})).sort()).toEqual(
+    Object.keys(defaults).sort()
+  );
+});
+
+test("what version 3 wrote opens at the prices of its provider, also where it holds a price of own servers", () => {
+  for (const provider of cloudProviders) {
+    const file = {provider, prices: {"onprem/server-usd": 30_000}};
+    const link = `?basis=demand&provider=${provider}&prices=onprem/server-usd:30000`;
+    const files = [{schema: "headroom.scenario/2", ...file}, file].map((one) =>
+      parseScenarioFile(JSON.stringify(one), catalog)
+    );
+    for (const {input, readings = []} of [parseLink(link, catalog), parseStoredLink(link, catalog), ...files]) {
+      expect(completeScenario(input, catalog).priceBook).toBe(provider);
+      expect(readings[0]).toMatchObject({input: {...file, priceBook: "onprem"}, take: "Plan with your own servers"});
+    }
+  }
+});
+
+test("a stored plan has the Cluster API that it was planned with, and a scenario that names none one that gets fixes", () => {
+  const planned = {schema: "headroom.plan/2", scenario: {provider: "aws", platform: "auto", capiVersion: "v1.11"}};
+  const version = (file: object) =>
+    completeScenario(parseScenarioFile(JSON.stringify(file), catalog).input, catalog).capiVersion;
+  expect(version(planned)).toBe("v1.11");
+  expect(capiVersions.slice(-2)).toContain(version({schema: "headroom.scenario/2", provider: "aws"}));
+});

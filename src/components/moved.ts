@@ -10,14 +10,15 @@ export const movedPages: Readonly<Record<string, string>> = {
   rollout: "configuration#upgrade"
 };
 
-/** Sections with those that they took over, each by its page; home has none. */
+/** Sections with those that they took over, each by its page; home has none. A hyphen at the end stands for all rows that begin so. */
 const movedSections: Readonly<Record<string, string>> = {
   "#bill": "#where #beside",
   "#notices": "#missing bill#notices cost#notices growth#notices layouts#notices limits#notices",
   "bill#layout": "bill#by-role-and-by-region",
-  "configuration#files": "configuration#alerts configuration#lab",
+  "configuration#files": "configuration#alerts configuration#alert- configuration#lab",
   "configuration#plan": "configuration#checklist configuration#phases",
-  "configuration#troubleshooting": "configuration#diagrams configuration#reading configuration#tools",
+  "configuration#troubleshooting":
+    "configuration#diagrams configuration#reading configuration#tools configuration#trouble- configuration#fix-",
   "configuration#upgrade":
     "configuration#assumptions configuration#batches configuration#limits configuration#provisioning",
   "cost#books": "cost#commitments",
@@ -34,11 +35,11 @@ const movedSections: Readonly<Record<string, string>> = {
   "measurements#not-predicted": "measurements#others measurements#own measurements#upstream",
   "measurements#stated": "bill#stated",
   "measurements#tables":
-    "measurements#rules measurements#table-editions measurements#table-prism-central measurements#tiers",
+    "measurements#rules measurements#table-editions measurements#table-prism-central measurements#tiers measurements#about-",
   "memo#figures": "memo#inputs memo#notices memo#parts memo#totals",
   "targets#disks": "targets#hardware targets#published",
   "targets#etcd": "targets#control-plane",
-  "verification#queries": "configuration#queries",
+  "verification#queries": "configuration#queries configuration#query- verification#query-",
   "workload#control-plane":
     "workload#addresses workload#assumptions workload#cost workload#dns workload#federation workload#hpa workload#metrics " +
     "workload#network workload#nodes workload#scheduler workload#tenancy workload#tracing workload#volumes workload#vpa",
@@ -47,9 +48,18 @@ const movedSections: Readonly<Record<string, string>> = {
 
 /** The section that took over another, both as "cost#books"; the same one where none did. */
 export function sectionNow(section: string): string {
-  const found = Object.entries(movedSections).find(([, before]) => before.split(" ").includes(section));
+  const found = Object.entries(movedSections).find(([, before]) =>
+    before.split(" ").some((one) => names(one, section))
+  );
   return found?.[0] ?? section;
 }
+
+const names = (one: string, section: string) => (one.endsWith("-") ? section.startsWith(one) : section === one);
+
+/** What only some plans have, with the section in its place for the others. */
+const standIns = {"file-": "files", quotas: "provider"};
+
+export const standInFor = (id: string) => Object.entries(standIns).find(([one]) => names(one, id))?.[1] ?? "";
 
 /** Goes to the section that took over the one of the address. */
 export function followSection(): void {

@@ -6,7 +6,7 @@ import {formatComparison, parseComparison} from "../lib/compare/link.js";
 import type {MemoOption} from "../lib/compare/memo.js";
 import {plan} from "../lib/plan/plan.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
-import {formatStoredLink, parseStoredLink} from "../lib/scenario/link.js";
+import {formatStoredLink, parseStoredLink, type Reading} from "../lib/scenario/link.js";
 import {setParameter} from "./kept.js";
 import {withPrices} from "./prices.js";
 import {remember, remembered, savedScenarios, saveScenarios} from "./storage.js";
@@ -17,12 +17,37 @@ type Options = HTMLElement & {value: readonly ScenarioInput[]};
 export function optionsInput(catalog: Catalog): Options {
   const last = location.search ? "" : remembered("comparison"); // a link is never mixed with what the browser keeps
   const linked = parseComparison(new URLSearchParams(location.search).get("d.with") ?? last, catalog);
-  const chosen = new Set(
-    linked.isComparison ? linked.comparison.scenarios.map((one) => formatStoredLink(one, catalog)) : []
-  );
+  const queries = linked.isComparison ? linked.comparison.scenarios.map((one) => formatStoredLink(one, catalog)) : [];
+  const chosen = new Set(queries);
+  const readingsOf = (query: string) =>
+    linked.readings[queries.indexOf(query)] ?? parseStoredLink(query, catalog).readings ?? [];
   const list = html`<span class="row"></span>`;
   const root = html<Options>`<div class="row options"><span>Compare with</span>${list}</div>`;
   const inputs = () => [...chosen].map((query) => parseStoredLink(query, catalog).input);
+
+  function changed(): void {
+    const beside = formatComparison({scenarios: inputs().slice(0, MOST_COMPARED - 1), reason: ""}, catalog);
+    setParameter("d.with", beside);
+    remember("comparison", beside || undefined);
+    root.dispatchEvent(new Event("input", {bubbles: true}));
+    show();
+  }
+
+  /** What else a plan that is compared may mean; who takes that has it from then on, in what was saved too. */
+  function offer(query: string, name: string, {input, note, take}: Reading): HTMLElement {
+    const taken = () => {
+      const [meant, saved] = [formatStoredLink(input, catalog), savedScenarios()];
+      if (query === remembered("today")) remember("today", meant);
+      saveScenarios({
+        ...saved,
+        scenarios: saved.scenarios.map((one) => (one.query === query ? {...one, query: meant} : one))
+      });
+      chosen.delete(query);
+      chosen.add(meant);
+      changed();
+    };
+    return html`<small>${name}: ${note}. <button type="button" onclick=${taken}>${take}</button></small>`;
+  }
 
   function show(): void {
     const saved = savedScenarios();
@@ -34,22 +59,22 @@ export function optionsInput(catalog: Catalog): Options {
       const toggle = (event: Event) => {
         if ((event.target as HTMLInputElement).checked) chosen.add(query);
         else chosen.delete(query);
-        const beside = formatComparison({scenarios: inputs().slice(0, MOST_COMPARED - 1), reason: ""}, catalog);
-        setParameter("d.with", beside);
-        remember("comparison", beside || undefined);
-        root.dispatchEvent(new Event("input", {bubbles: true}));
+        changed();
       };
       const forget = () => {
         if (query === today) remember("today", undefined);
         saveScenarios({...saved, scenarios: saved.scenarios.filter((one) => one.query !== query)});
         show();
       };
-      return html`<label><input type="checkbox" checked=${chosen.has(query)} onchange=${toggle}> ${name}
+      return html`<label><input type="checkbox" aria-label=${name} checked=${chosen.has(query)} onchange=${toggle}> ${name}
         <button type="button" class="quiet" aria-label=${`Delete ${name}`} onclick=${forget}>×</button></label>`;
     });
+    const offers = [...chosen].flatMap((query) =>
+      readingsOf(query).map((one) => offer(query, names.get(query) ?? "", one))
+    );
     list.replaceChildren(
       ...(boxes.length
-        ? boxes
+        ? [...boxes, ...offers]
         : [html`<small>other layouts. To compare a plan of your own, choose More, then Save to compare.</small>`])
     );
   }

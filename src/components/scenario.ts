@@ -13,6 +13,7 @@ import {
 } from "../lib/scenario/fields.js";
 import {formatScenarioFile, parseScenarioFile} from "../lib/scenario/file.js";
 import {
+  type FromLink,
   formatLink,
   pageParametersOf,
   parseLink,
@@ -48,6 +49,7 @@ const MOST_UNDONE = 200;
 
 interface Page {
   replace(input: Changes, said: string): void;
+  load(opened: FromLink, said: string): void;
   whenAtRest(then: () => void): void;
   edit(key: FieldKey): void;
   readonly element: ScenarioElement;
@@ -77,9 +79,9 @@ export const atRest = <Value>(value: Value): Promise<Value> =>
 export function lastPlan(catalog: Catalog): HTMLElement | string {
   const last = remembered("last");
   if (location.search || !last) return "";
-  const {input} = parseStoredLink(last, catalog);
-  const {name, clusters} = completeScenario(input, catalog);
-  return html`<button type="button" onclick=${() => page?.replace(input, "Your last plan.")}>Go on with ${name || formatCount(clusters, "clusters")}</button>`;
+  const opened = parseStoredLink(last, catalog);
+  const {name, clusters} = completeScenario(opened.input, catalog);
+  return html`<button type="button" onclick=${() => page?.load(opened, "Your last plan.")}>Go on with ${name || formatCount(clusters, "clusters")}</button>`;
 }
 
 /** A button that changes the scenario of the page. */
@@ -92,8 +94,7 @@ export function changeButton(text: string, changes: Changes, said = ""): HTMLEle
  * the table of fields has its input here. A page has one.
  */
 export function scenarioInput(catalog: Catalog): ScenarioElement {
-  openComparison(catalog);
-  const opened = parseLink(location.search, catalog);
+  const opened = openAddress(catalog);
   let value = opened.input;
   const inputs: FieldInput[] = [];
   const input = <Input extends FieldInput>(made: Input) => {
@@ -108,6 +109,7 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
   const more = html`<button type="button" aria-expanded="false" onclick=${() => open(Boolean(drawer.hidden))}>More</button>`;
   const said = html`<p class="toast" role="status"></p>`;
   const spoken = html`<p class="visually-hidden" role="status"></p>`;
+  const opening = html`<div class="opening" role="alert"></div>`;
   const link = html`<p class="permalink print-only"></p>`;
   const say = (text: string, undoable = false) => said.replaceChildren(text, undoable ? undoButton() : "");
   const file = html<HTMLInputElement>`<input type="file" hidden aria-label="Scenario file">`;
@@ -132,7 +134,7 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
     <div class="row">${button("Open a file", () => file.click())}${button("Reset", () => replace({}, "Everything is at its default."))}
       ${button("Save to compare", () => say(keepScenario()))}${file}</div>
     <fieldset class="row"><legend>Start from</legend>${starts}</fieldset>${changed}<div class="groups">${groups}</div></div>`;
-  const root = html<ScenarioElement>`<section class="scenario" aria-label="Scenario">${bar}${drawer}${openingMessage()}${link}${said}${spoken}</section>`;
+  const root = html<ScenarioElement>`<section class="scenario" aria-label="Scenario">${bar}${drawer}${opening}${link}${said}${spoken}</section>`;
 
   function inputOf(key: FieldKey): FieldInput {
     if (key === "regions") return regionsEditor((regions) => set({regions}));
@@ -277,18 +279,25 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
     file.value = "";
     if (!chosen) return;
     try {
-      const {input: read, note} = parseScenarioFile(await readText(chosen), catalog);
-      replace(read, `${chosen.name} is open.${note ? ` ${note}.` : ""}`);
+      load({...parseScenarioFile(await readText(chosen), catalog), problems: []}, `${chosen.name} is open.`);
     } catch (error) {
       say(`${chosen.name}: ${messageOf(error)}. Your inputs are as they were.`);
     }
   }
 
-  function openingMessage(): HTMLElement | string {
-    const {problems, note, older} = opened;
-    if (!problems.length && !note) return "";
-    const take = older && button("Take that", () => replace(older, "The plan is as an older version had it."));
-    return html`<div class="opening" role="alert">${problems.map((problem) => html`<p>${problem}.</p>`)}${note && html`<p>${note}. ${take}</p>`}</div>`;
+  function load(next: FromLink, words: string): void {
+    replace(next.input, words);
+    tell(next);
+  }
+
+  /** What could not be used of what was opened, and what else it may mean. */
+  function tell({problems, readings = []}: FromLink): void {
+    const offers = readings.map(({input, note, take}) => {
+      const taken = () => load({input, problems}, "The plan has changed.");
+      return html`<p>${note}. ${button(take, taken)}</p>`;
+    });
+    opening.replaceChildren(...problems.map((problem) => html`<p>${problem}.</p>`), ...offers);
+    opening.hidden = !opening.childElementCount;
   }
 
   addEventListener("keydown", (event) => {
@@ -312,21 +321,23 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
   addEventListener("popstate", () => replace(parseLink(location.search, catalog).input));
 
   show();
+  tell(opened);
   Object.defineProperty(root, "value", {get: () => value, set: (next: ScenarioInput) => replace(next)});
   const edit = (key: FieldKey) => openAt({regions: ".rows input"}[key as string] ?? `#${fieldId(fields[key])}`);
-  page = {replace, edit, whenAtRest, element: root};
+  page = {replace, load, edit, whenAtRest, element: root};
   return root;
 }
 
 /** A link of several plans opens the one that it recommends, with the others beside it on the page that decides. */
-function openComparison(catalog: Catalog): void {
-  const {comparison, isComparison} = parseComparison(location.search, catalog);
-  if (!isComparison) return;
+function openAddress(catalog: Catalog): FromLink {
+  const {comparison, isComparison, readings} = parseComparison(location.search, catalog);
+  if (!isComparison) return parseLink(location.search, catalog);
   const {scenarios, pick = 0, reason} = comparison;
   const others = formatComparison({scenarios: scenarios.toSpliced(pick, 1), reason: ""}, catalog);
   const beside = [reason && `d.reason=${encodeURIComponent(reason)}`, others && `d.with=${encodeURIComponent(others)}`];
   const query = withPageParameters(formatLink(scenarios[pick] ?? {}, catalog), beside.filter(Boolean).join("&"));
   history.replaceState(null, "", location.pathname + query + location.hash);
+  return {...parseLink(query, catalog), readings: readings[pick] ?? []};
 }
 
 /** A preset changes the fleet that it names, and keeps prices, regions and everything else that was set. */

@@ -26,8 +26,10 @@ addEventListener("keydown", (event) => {
 });
 
 /** Opens the sections around the element that the address names, or shows the row of a long table, and goes there. */
-function goToHash(): void {
-  const target = document.getElementById(decodeURIComponent(location.hash.slice(1)));
+async function goToHash(): Promise<void> {
+  const id = decodeURIComponent(location.hash.slice(1));
+  const {standInFor} = await import("./moved.js");
+  const target = document.getElementById(id) ?? document.getElementById(standInFor(id));
   if (target) target.hidden = false;
   for (let at: Element | null = target; at; at = at.parentElement) if (at instanceof HTMLDetailsElement) at.open = true;
   target?.scrollIntoView();

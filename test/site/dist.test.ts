@@ -42,6 +42,25 @@ test("every section that a released page had leads to one that is there", () => 
   expect(missing).toEqual([]);
 });
 
+test("a row that had an address leads to its section", () => {
+  const rows = [
+    "configuration#trouble-a",
+    "configuration#fix-a",
+    "configuration#alert-a",
+    "configuration#query-a",
+    "verification#query-a",
+    "measurements#about-a"
+  ];
+  expect(rows.map(sectionNow)).toEqual([
+    "configuration#troubleshooting",
+    "configuration#troubleshooting",
+    "configuration#files",
+    "verification#queries",
+    "verification#queries",
+    "measurements#tables"
+  ]);
+});
+
 test("every import of a page is relative, and everything a page names is there", () => {
   for (const page of pages) {
     const imports = [...read(page).matchAll(/(?:from |import\(?\s*)"([^"]+)"/g)].map(([, specifier = ""]) => specifier);

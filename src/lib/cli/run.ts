@@ -186,8 +186,8 @@ async function fromFile(
   flag = "--scenario "
 ): Promise<ScenarioInput> {
   if (file === undefined) return {};
-  const {input, note} = await reading(flag + file, () => parseScenarioFile(read(file), catalog));
-  if (note) say(`${flag}${file}: ${note}: write "version": 2 into it for that`);
+  const {input, readings = []} = await reading(flag + file, () => parseScenarioFile(read(file), catalog));
+  for (const {note, written} of readings) say(`${flag}${file}: ${note}: write ${written} into it for that`);
   return input;
 }
 

@@ -1,5 +1,5 @@
 import type {Catalog} from "../catalog/tables.js";
-import {formatStoredLink, namesBasis, parseLink, parseStoredLink} from "../scenario/link.js";
+import {formatStoredLink, namesBasis, parseLink, parseStoredLink, type Reading} from "../scenario/link.js";
 import {type Comparison, letters, MOST_COMPARED, MOST_REASON} from "./comparison.js";
 
 /**
@@ -34,7 +34,7 @@ export function parseComparison(query: string, catalog: Catalog) {
   const reason = reasonOf(texts.get("reason") ?? "", problems);
   const pick = pickOf(texts.get("pick"), read.used, problems);
   const comparison: Comparison = {scenarios: read.scenarios, pick, reason};
-  return {comparison, problems, isComparison};
+  return {comparison, problems, isComparison, readings: read.readings};
 }
 
 const isLetter = (name: string) => /^[a-j]$/.test(name);
@@ -43,6 +43,8 @@ const isOwn = (name: string) => isLetter(name) || ["pick", "reason"].includes(na
 interface Read extends Pick<Comparison, "scenarios"> {
   /** The letters that the scenarios have in the link. */
   readonly used: readonly string[];
+  /** What else each may mean. */
+  readonly readings: readonly (readonly Reading[])[];
   readonly problems: readonly string[];
 }
 
@@ -56,7 +58,8 @@ function lettered(texts: ReadonlyMap<string, string>, catalog: Catalog): Read {
   const isFirst = queries.some((query) => query && !namesBasis(query)); // then one without any is all defaults of then
   const read = queries.map((query) => parseStoredLink(query || (isFirst ? "v=1" : ""), catalog));
   const named = read.flatMap(({problems}, index) => problems.map((problem) => `scenario ${used[index]}: ${problem}`));
-  return {scenarios: read.map(({input}) => input), used, problems: [...named, ...problems]};
+  const readings = read.map(({readings = []}) => readings);
+  return {scenarios: read.map(({input}) => input), used, readings, problems: [...named, ...problems]};
 }
 
 /** A value as the query of a scenario: with semicolons as written here, or with ampersands as others may write it. */
@@ -67,8 +70,8 @@ function queryOf(text: string): string {
 /** A link of one scenario, which is then the base of a comparison. */
 function alone(parameters: URLSearchParams, catalog: Catalog): Read {
   const rest = new URLSearchParams([...parameters].filter(([name]) => !isOwn(name)));
-  const {input, problems} = parseLink(rest.toString(), catalog);
-  return {scenarios: [input], used: ["a"], problems};
+  const {input, problems, readings = []} = parseLink(rest.toString(), catalog);
+  return {scenarios: [input], used: ["a"], readings: [readings], problems};
 }
 
 function strangers(parameters: URLSearchParams): string[] {

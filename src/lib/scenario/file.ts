@@ -1,9 +1,9 @@
 import type {Catalog} from "../catalog/tables.js";
 import {isObject, jsonInText, parseJson} from "../text/parse.js";
 import {type FieldKey, fields, type ScenarioInput} from "./fields.js";
-import {type OpenedScenario, ofSecond} from "./link.js";
+import {type OpenedScenario, ofSecond, withReadings} from "./link.js";
 import {parseValue} from "./parse.js";
-import {asWritten, VERSION, withOwnBook} from "./released.js";
+import {asWritten, VERSION} from "./released.js";
 import {problemText, scenarioProblem, withoutDerivedFields} from "./scenario.js";
 
 export const scenarioSchemaId = "headroom.scenario/2";
@@ -28,7 +28,7 @@ export function parseScenarioFile(text: string, catalog?: Catalog): OpenedScenar
   const input = checkScenario(rest);
   if (schema === firstScenarioId) return {input: asWritten(input, 1)};
   if (schema && version === undefined && catalog) return ofSecond(input, catalog);
-  if (version === undefined) return {input: withOwnBook(input)};
+  if (version === undefined) return withReadings(input);
   if (!Number.isInteger(version) || Number(version) < 1 || Number(version) > VERSION)
     throw new Error(`version must be a whole number from 1 to ${VERSION}, got ${JSON.stringify(version)}`);
   return {input: asWritten(input, Number(version))};

@@ -1,3 +1,4 @@
+import {priceBookNames} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {shortDate} from "../text/dates.js";
 import {formatCount, formatList, formatNumber, formatQuantity, formatUsd} from "../text/format.js";
@@ -5,15 +6,23 @@ import {joinList} from "../text/parse.js";
 import {type Amounts, type ClusterClass, type Field, fieldName} from "./field-kinds.js";
 import {type FieldKey, fieldKeys, fieldNamed, fields, type ScenarioInput} from "./fields.js";
 import {type Checked, formatAmounts, formatClasses, formatRegions, parseField} from "./parse.js";
-import {asWritten, VERSION, withOwnBook} from "./released.js";
-import {changedFields, completeScenario, problemText, scenarioProblem} from "./scenario.js";
+import {asWritten, endOf, mayBeOfFirstTwo, VERSION, withOwnBook} from "./released.js";
+import {bookOfScenario, changedFields, completeScenario, problemText, scenarioProblem} from "./scenario.js";
 
 export interface OpenedScenario {
   readonly input: ScenarioInput;
-  /** What an older version would have taken, where nothing says which one wrote it and that makes a difference. */
-  readonly older?: ScenarioInput;
-  /** That difference in a sentence. */
-  readonly note?: string;
+  /** What else it may mean, where nothing says which version wrote it and that makes a difference. */
+  readonly readings?: readonly Reading[];
+}
+
+export interface Reading {
+  readonly input: ScenarioInput;
+  /** When it is the right one, and what differs, in a sentence. */
+  readonly note: string;
+  /** The words of the button that takes it. */
+  readonly take: string;
+  /** The field that says so in a file. */
+  readonly written: string;
 }
 
 /** A scenario from a link, with one sentence for everything in the link that could not be used as it stands. */
@@ -79,8 +88,9 @@ export function parseLink(query: string, catalog: Catalog): FromLink {
  * Without a basis it was the first version.
  */
 export function parseStoredLink(query: string, catalog: Catalog): FromLink {
-  const {older, note: _, ...link} = parseLink(query, catalog);
-  return older && !namesBasis(query) ? {...link, input: older} : link;
+  const link = parseLink(query, catalog);
+  const isFirst = !namesBasis(query) && !new URLSearchParams(query).has("v") && mayBeOfFirstTwo(link.input);
+  return isFirst ? {input: asWritten(link.input, 1), problems: link.problems} : link;
 }
 
 export function namesBasis(query: string): boolean {
@@ -88,23 +98,35 @@ export function namesBasis(query: string): boolean {
 }
 
 /** A link that says nothing of a version was typed by somebody who means today's defaults, or written by the first version. */
-const ofFirst = (given: ScenarioInput, catalog: Catalog) => withOlder(withOwnBook(given), asWritten(given, 1), catalog);
+const ofFirst = (given: ScenarioInput, catalog: Catalog) => withReadings(given, olderReading(given, given, 1, catalog));
 
 /** Links with a basis and files of the second schema that name no version were written by the second or the third. */
-export const ofSecond = (given: ScenarioInput, catalog: Catalog) =>
-  withOlder(asWritten(withOwnBook(given), 3), asWritten(given, 2), catalog);
+export function ofSecond(given: ScenarioInput, catalog: Catalog): OpenedScenario {
+  const input = asWritten(given, 3);
+  return withReadings(input, olderReading(given, input, 2, catalog));
+}
+
+/** A price of own servers stays in a scenario whose provider is changed to a cloud: it alone does not mean own hardware. */
+export function withReadings(input: ScenarioInput, older: readonly Reading[] = []): OpenedScenario {
+  const own = withOwnBook(input);
+  const note = `This plan has the prices of ${priceBookNames[bookOfScenario(input)]}; its price of your own servers counts only on those`;
+  const atOwnPrices = {input: own, note, take: "Plan with your own servers", written: '"priceBook": "onprem"'};
+  const readings = [...(own === input ? [] : [atOwnPrices]), ...older];
+  return readings.length ? {input, readings} : {input};
+}
 
 /** What older defaults change most in a plan. */
 const told = ["basis", "platform", "headroomPercent", "hosts", "priceBook"] as const;
 
-/** The newer reading, with the older one beside it where that makes a difference. Who names a field of today means today. */
-function withOlder(input: ScenarioInput, older: ScenarioInput, catalog: Catalog): OpenedScenario {
-  const [now, then] = [completeScenario(input, catalog), completeScenario(older, catalog)];
+/** What one of the first two versions meant by it, where it can be theirs and that is another plan than `newer`. */
+function olderReading(given: ScenarioInput, newer: ScenarioInput, version: 1 | 2, catalog: Catalog): Reading[] {
+  const input = asWritten(given, version);
+  const [now, then] = [completeScenario(newer, catalog), completeScenario(input, catalog)];
   const differing = told.filter((key) => now[key] !== then[key]);
-  const isOfToday = !Object.keys(input).length || input.platform || input.hosts || input.headroomPercent !== undefined;
-  if (isOfToday || !differing.length) return {input};
-  const taken = differing.map((key) => `${fields[key].label.toLowerCase()}: ${shownValue(key, then)}`);
-  return {input, older, note: `An older version had other defaults here (${taken.join(", ")})`};
+  if (!differing.length || !mayBeOfFirstTwo(given)) return [];
+  const taken = differing.map((key) => `${fields[key].label.toLowerCase()}: ${shownValue(key, then)}`).join(", ");
+  const note = `If this plan was made before ${endOf[version]}, it had other defaults (${taken})`;
+  return [{input, note, take: "It is that old", written: `"version": ${version}`}];
 }
 
 function readParameter(key: FieldKey, text: string, input: Record<string, unknown>, problems: string[]): void {
@@ -120,7 +142,7 @@ function readParameter(key: FieldKey, text: string, input: Record<string, unknow
 }
 
 /** Takes out what does not hold together: the rest is right field by field. */
-function settle(input: ScenarioInput, problems: readonly string[], catalog: Catalog): Omit<FromLink, "note"> {
+function settle(input: ScenarioInput, problems: readonly string[], catalog: Catalog): FromLink {
   const problem = scenarioProblem(input);
   if (!problem) return {input, problems};
   const key = problem.field;

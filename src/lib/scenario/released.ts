@@ -29,6 +29,22 @@ const ended: readonly ScenarioInput[] = [
 /** The version whose defaults are those of the fields. */
 export const VERSION = ended.length + 1;
 
+/** The days on which the versions ended that did not name themselves. */
+export const endOf = {1: "21 December 2026", 2: "22 December 2026"} as const;
+
+const fieldsOfFirstTwo =
+  `name clusters machines regions layout managementClusters edition basis etcdMembers rttMs controlPlaneMachines
+  hostedControlPlanes hostedFigures tenants ownTenant machineDeployments workersIn classes crsPayloadKB provider providerVersion
+  capiVersion shards syncPeriodMin scrapeSeconds prometheusRetentionDays objectRetentionDays resolutions centraliseMetrics
+  seriesPerCluster upgradeWindowHours prismConcurrency prismCreateSeconds policyCap ipAddresses provisioningWindowHours priceBook
+  commitment architecture managedControlPlane prices ownBook ownCosts regionRtt residency`.split(/\s+/);
+
+/** Who names a field that came later, or none at all, means a later version. */
+export function mayBeOfFirstTwo(input: ScenarioInput): boolean {
+  const keys = Object.keys(input);
+  return keys.length > 0 && keys.every((key) => fieldsOfFirstTwo.includes(key));
+}
+
 const SERVER = "onprem/server-usd";
 
 /** A scenario with what the version that wrote it took for what is left out. */
@@ -43,7 +59,7 @@ export function asWritten(input: ScenarioInput, version: number): ScenarioInput 
   return scenarioProblem(whole) ? {...whole, capiVersion: input.capiVersion ?? "auto"} : whole; // version 1 took any pair
 }
 
-/** Who names prices of own servers means own hardware, also where the machines are those of a cloud. */
+/** Own hardware for who names its prices, also where the machines are those of a cloud; else the same scenario. */
 export function withOwnBook(input: ScenarioInput): ScenarioInput {
   const isOwn = !input.priceBook && Object.keys(input.prices ?? {}).some((id) => id.startsWith("onprem/"));
   return isOwn && bookOfScenario(input) !== "onprem" ? {...input, priceBook: "onprem"} : input;

@@ -7,9 +7,11 @@ export interface FileTable {
 /** The largest file that is read, fifty times what the largest provider ships as its manifest. */
 export const MOST_FILE_BYTES = 64_000_000;
 
-/** What is wrong with the size of a file, told before it is read; undefined where nothing is. */
+/** What is wrong with the size of a file, or undefined. Infinity is that of a stream which was not read to its end. */
 export function sizeProblem(bytes: number, most = MOST_FILE_BYTES): string | undefined {
-  return bytes > most ? `must be at most ${megabytes(most)}, got ${megabytes(bytes)}` : undefined;
+  if (bytes <= most) return undefined;
+  const isTold = Number.isFinite(bytes) && megabytes(bytes) !== megabytes(most);
+  return `must be at most ${megabytes(most)}${isTold ? `, got ${megabytes(bytes)}` : ""}`;
 }
 
 function megabytes(bytes: number): string {

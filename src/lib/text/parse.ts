@@ -133,9 +133,24 @@ export function versionNamed<T extends string>(text: string, known: readonly T[]
 
 const VERSION = /^v?(\d+\.\d+)(\.\d+)?(?:[-+][\w.+-]*)?$/i;
 
+const DEEPEST = 100;
+
+function nestingOf(json: string): number {
+  let [depth, deepest] = [0, 0];
+  for (let at = 0; at < json.length; at++) {
+    const character = json[at];
+    if (character === '"') at = quoteAfter(json, at);
+    else if (character === "{" || character === "[") deepest = Math.max(deepest, ++depth);
+    else if (character === "}" || character === "]") depth--;
+  }
+  return deepest;
+}
+
 /** @throws Error in words that follow the name of the file */
 export function parseJson(text: string): unknown {
   if (text.trim() === "") throw new Error("is empty");
+  if (nestingOf(text) > DEEPEST)
+    throw new Error(`is nested too deeply: at most ${DEEPEST} brackets may be open at once`);
   try {
     return JSON.parse(text);
   } catch (error) {

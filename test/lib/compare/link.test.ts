@@ -67,7 +67,7 @@ test("parseComparison(query) names what is broken, and keeps the rest", () => {
 });
 
 test("parseComparison(query) takes the link of one scenario as the base, and ampersands for semicolons", () => {
-  expect(read("?clusters=300&layout=multi")).toEqual({
+  expect(read("?clusters=300&layout=multi")).toMatchObject({
     comparison: {scenarios: [{clusters: 300, layout: "multi"}], reason: ""},
     problems: [],
     isComparison: false

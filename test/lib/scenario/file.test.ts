@@ -45,7 +45,7 @@ test("parseScenarioFile(text) takes what is left out from the version that saved
   expect(read({schema: "headroom.scenario/2", version: 2, clusters: 300}).input.platform).toBe("cluster-api");
   expect(read({schema: "headroom.scenario/2", clusters: 300})).toMatchObject({
     input: {clusters: 300},
-    older: {platform: "cluster-api"}
+    readings: [{input: {platform: "cluster-api"}}]
   });
   expect(() => read({version: 99})).toThrow("version must be a whole number from 1 to");
 });
@@ -116,4 +116,16 @@ test("withSaved(saved, scenario) never replaces one of the same name, and keeps 
   for (let n = 2; n < MOST_SAVED; n++) saved = withSaved(saved, {name: `n${n}`, query: ""});
   expect(() => withSaved(saved, {name: "more", query: ""})).toThrow("50 scenarios are kept already");
   expect(() => withSaved(none, {name: "long", query: "x".repeat(20_001)})).toThrow("longer than");
+});
+
+test("parseScenarioFile(text) says that it is nested too deeply, and counts no bracket in a name", () => {
+  for (const [open, close] of [
+    ["[", "]"],
+    ['{"a":', "}"]
+  ] as const)
+    expect(wrong(`{"regions": ${open.repeat(6_000)}1${close.repeat(6_000)}}`)).toThrow(
+      /^is nested too deeply: at most 100 /
+    );
+  const regions = ["a", "b", "c"].map((name) => ({name: name + "[".repeat(39)}));
+  expect(parseScenarioFile(JSON.stringify({regions})).input.regions).toHaveLength(3);
 });

@@ -1,6 +1,5 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {parseScenarioFile} from "../../../src/lib/scenario/file.js";
 import {
   formatLink,
   formatStoredLink,
@@ -52,7 +51,7 @@ test("parseLink(query) reads keys and flags alike, machines following the cluste
 });
 
 test("parseLink(query) reads what somebody typed as of today, and says what an older version would have taken", () => {
-  const {input, older, note} = read("?clusters=60");
+  const {input, readings: [{input: older, note} = {input: {}, note: ""}] = []} = read("?clusters=60");
   expect(input).toEqual({clusters: 60});
   expect(older).toMatchObject({
     clusters: 60,
@@ -62,10 +61,17 @@ test("parseLink(query) reads what somebody typed as of today, and says what an o
     hosts: "new"
   });
   expect(note).toBe(
-    "An older version had other defaults here (basis: larger, platform: Cluster API alone, keep free: 0 %, hosts: new servers)"
+    "If this plan was made before 21 December 2026, it had other defaults (basis: larger, platform: Cluster API alone, keep free: 0 %, hosts: new servers)"
   );
-  for (const query of ["", "?", "?w.nodes=500", "?clusters=60&platform=flux", `?clusters=60&v=${VERSION}`])
-    expect(read(query), query).not.toHaveProperty("older");
+  for (const query of [
+    "",
+    "?",
+    "?w.nodes=500",
+    "?clusters=60&platform=flux",
+    "?basis=demand&to=200",
+    `?clusters=60&v=${VERSION}`
+  ])
+    expect(read(query), query).not.toHaveProperty("readings");
   expect(read("?clusters=60&v=99").problems).toEqual([expect.stringContaining("v must be a version from 1 to")]);
 });
 
@@ -77,18 +83,23 @@ test("parseStoredLink(query) means what the version that wrote it took", () => {
   expect(stored(formatStoredLink({}, catalog))).toEqual({basis: "demand"});
 });
 
-test("prices of own servers mean own hardware, and were for the server of their version", () => {
+test("parseStoredLink(query of version 2 or 3) offers what a link offers, and says for which days that holds", () => {
+  const query = "?name=Fleet+today&clusters=300&basis=demand";
+  expect(parseStoredLink(query, catalog)).toEqual(read(query));
+  expect(read(query).readings).toMatchObject([
+    {input: {platform: "cluster-api"}, note: expect.stringMatching(/^If this plan was made before 22 December 2026, /)}
+  ]);
+  expect(parseStoredLink("?clusters=300", catalog)).not.toHaveProperty("readings");
+});
+
+test("a price of own servers was for the server of its version", () => {
+  const {readings} = read("?clusters=300&provider=aws&prices=onprem/server-usd:38000");
   const prices = {"onprem/server-usd": 38_000};
-  const query = "?clusters=300&provider=aws&prices=onprem/server-usd:38000";
-  expect(read(query)).toMatchObject({input: {priceBook: "onprem", prices}, older: {priceBook: "onprem"}});
-  expect(read(query).older?.prices).toEqual({
-    ...prices,
-    "onprem/cores": 128,
-    "onprem/memory-gib": 480,
-    "onprem/disk-tb": 24
-  });
-  const file = {schema: "headroom.scenario/2", clusters: 300, provider: "aws", prices};
-  expect(parseScenarioFile(JSON.stringify(file), catalog).input).toMatchObject({priceBook: "onprem", prices});
+  const server = {"onprem/cores": 128, "onprem/memory-gib": 480, "onprem/disk-tb": 24};
+  expect(readings?.map(({input}) => [input.priceBook, input.prices])).toEqual([
+    ["onprem", prices],
+    ["onprem", {...prices, ...server}]
+  ]);
 });
 
 test("parseLink(query) never throws and always gives a scenario that holds", () => {
