@@ -1,22 +1,24 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {defineConfig} from "vitest/config";
 
+/** The tests of the model whose text has a pattern. */
+const testsWith = (pattern: RegExp) =>
+  readdirSync("test", {recursive: true, encoding: "utf8"})
+    .map((file) => `test/${file}`)
+    .filter((file) => file.endsWith(".test.ts") && !/^test\/(site|cluster)\//.test(file))
+    .filter((file) => pattern.test(readFileSync(file, "utf8")));
+
 /**
- * Tests that run etcd, Prometheus, Alertmanager, fio or shellcheck, install the package, or start the command many times:
- * minutes in which little changes.
+ * Tests that start any program but Node, such as bash, etcd, Prometheus, fio or shellcheck, install the package, or start the
+ * command many times: minutes in which little changes. The usual run needs Node, npm, git and a browser alone.
  */
 const withPrograms = [
+  ...testsWith(
+    /\b(?:spawn(?:Sync)?|execFile(?:Sync)?|execSync)\(\s*(?!process\.execPath|"node_modules)\S|laboratory\/processes/
+  ),
   "test/cli-sweep.test.ts",
-  "test/lib/config/control-plane/etcd-flags.test.ts",
-  "test/lib/config/control-plane/etcd-members.test.ts",
-  "test/lib/config/controllers/install.test.ts",
+  "test/large-files.test.ts",
   "test/lib/config/etcd-recovery.test.ts",
-  "test/lib/config/monitoring/alerts.test.ts",
-  "test/lib/config/monitoring/dashboard.test.ts",
-  "test/lib/config/monitoring/workload-metrics.test.ts",
-  "test/lib/config/scripts.test.ts",
-  "test/lib/operations/provider-checks.test.ts",
-  "test/lib/verify/real-programs.test.ts",
   "test/parallel-sweep.test.ts",
   "test/site/package.test.ts",
   "test/start.test.ts",
@@ -30,10 +32,10 @@ const exhaustive = ["test/formula/formula.test.ts", "test/lib/config/every-*.tes
 const everyPage = ["test/site/bill.test.ts"];
 
 /** Tests of properties: for all fleets, links, files or numbers. */
-const random = readdirSync("test", {recursive: true, encoding: "utf8"})
-  .map((file) => `test/${file}`)
-  .filter((file) => file.endsWith(".test.ts"))
-  .filter((file) => !/^test\/(site|cluster)\//.test(file) && /fc\.(assert|sample)/.test(readFileSync(file, "utf8")));
+const random = testsWith(/fc\.(assert|sample)/).filter((file) => !withPrograms.includes(file));
+
+/** Time ends only what hangs: a machine that is busy with other work takes ten times as long, and passes. */
+const patient = {testTimeout: 900_000, hookTimeout: 900_000};
 
 const inBrowser = {
   globalSetup: "test/site/build-site.ts",
@@ -57,7 +59,7 @@ export default defineConfig({
           exclude: ["test/site/**", "test/cluster/**", ...withPrograms, ...exhaustive],
           setupFiles: "test/fixed-seed.ts",
           isolate: false, // the model is pure: reading the tables for every file took most of the time
-          testTimeout: 60_000
+          ...patient
         }
       },
       {
@@ -66,7 +68,7 @@ export default defineConfig({
           include: [...random, ...exhaustive],
           setupFiles: "test/fixed-seed.ts",
           isolate: false,
-          testTimeout: 120_000
+          ...patient
         }
       },
       {

@@ -47,7 +47,8 @@ export function hasQuickBrowser(): boolean {
 export async function launchBrowser(): Promise<Browser> {
   const executablePath = findBrowser();
   if (!executablePath) throw new Error("no browser found: install Chrome or Chromium, or set CHROME_PATH to one");
-  return chromium.launch({executablePath, args, chromiumSandbox: process.getuid?.() !== 0});
+  const env = {...process.env, PATH: `${process.env.PATH}:/usr/bin:/bin`}; // Debian starts it by a script
+  return chromium.launch({executablePath, args, env, chromiumSandbox: process.getuid?.() !== 0});
 }
 
 /** Serves dist/ on 127.0.0.1 until this process ends; gives the address. */

@@ -103,7 +103,7 @@ test("every place that shows a figure of a preset shows the same, in every price
 test("every place that shows a figure of 60 random fleets shows the same", () => {
   const inputs = fc.sample(scenario, {numRuns: tries(60), seed: SEED});
   expect(inputs.flatMap((input) => disagreements(input))).toEqual([]);
-}, 240_000);
+});
 
 test("sentences, layouts and growth count the same nodes, those of pods among them", () => {
   const centralised = presets.map(({input}) => ({input: {...input, centraliseMetrics: true}}));

@@ -1,4 +1,3 @@
-import {spawnSync} from "node:child_process";
 import {readdirSync, readFileSync} from "node:fs";
 import {expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
@@ -13,6 +12,7 @@ import {messageOf} from "../src/lib/text/parse.js";
 import {readFile} from "../src/read-file.js";
 import {answers} from "./answers.js";
 import {cliFiles} from "./cli-files.js";
+import {filtered} from "./filters.js";
 import {catalog, pricedCatalog, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";
 
@@ -61,13 +61,15 @@ async function replayed(session: string): Promise<string> {
 /** What a command line prints, through programs behind a bar such as head and grep; signs for spreadsheets are left out. */
 async function answer(line: string, files: Map<string, string>): Promise<string[]> {
   const [command = "", ...filters] = line.split(" | ");
-  const [program, ...args] = [...command.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
+  const [program, ...args] = wordsOf(command);
   const {output, said, status} =
     program === "cat" ? {output: files.get(args[0] ?? ""), said: []} : await headroom(args, files);
   const input = (output ?? "").replace(/[\ufeff\r]/g, "");
-  const text = filters.length ? spawnSync("sh", ["-c", filters.join(" | ")], {input, encoding: "utf8"}).stdout : input;
+  const text = filters.reduce((before, filter) => filtered(before, wordsOf(filter)), input);
   return [text.trimEnd(), ...said, status ? `exit ${status}` : ""].filter(Boolean);
 }
+
+const wordsOf = (line: string) => [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
 
 /** The command line without a process of its own. */
 async function headroom(args: readonly string[], files: Map<string, string>) {

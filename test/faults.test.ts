@@ -163,7 +163,7 @@ test("cost and hardware never fall when clusters or machines grow, step by step"
         had = has;
       }
     }),
-    {numRuns: tries(150), seed: 42, endOnFailure: true}
+    {numRuns: tries(150, 15), seed: 42, endOnFailure: true}
   );
   expect(compared).toBeGreaterThan(0);
-}, 600_000);
+});

@@ -327,7 +327,7 @@ test("any fleet costs in a cloud what the tables say", async () => {
   const books = {aws: await pricedCatalog("aws"), gcp: await pricedCatalog("gcp"), azure: await pricedCatalog("azure")};
   fc.assert(
     fc.property(inCloud, (input) => agrees(withCost(plan(input, books[input.priceBook as keyof typeof books])))),
-    {numRuns: tries(50)}
+    {numRuns: tries(50, 6)}
   );
 });
 

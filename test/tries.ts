@@ -1,2 +1,5 @@
-/** How many inputs a property is tried with: a quarter in the usual run, all where a seed is given, as in the long ones. */
-export const tries = (all: number): number => (process.env.SEED ? all : Math.ceil(all / 4));
+/**
+ * How many inputs a property is tried with: all where a seed is given, as in the long runs, and else a quarter. Who takes more
+ * than a second of a processor with those names fewer.
+ */
+export const tries = (all: number, usual = Math.ceil(all / 4)): number => (process.env.SEED ? all : usual);

@@ -55,7 +55,7 @@ test("the text of every number of any scenario gives that number", async () => {
   ];
   for (const input of inputs) check(explained(input));
   expect(findings.lies).toEqual([]);
-}, 300_000); // a hundred thousand texts: half a minute alone, more beside other files
+}); // a hundred thousand texts: half a minute alone, more beside other files
 
 test("the text of every part of a price with tiers gives that part", async () => {
   const book = await priceBook("aws");

@@ -39,4 +39,4 @@ test("a fleet with as many management clusters that asks for no less never costs
   );
   expect(pairs).toBeGreaterThan(0);
   expect(dearer).toBeGreaterThan(0);
-}, 240_000);
+});

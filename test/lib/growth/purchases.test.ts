@@ -92,9 +92,9 @@ test("the first payment is what the cost page says, and months, sums and payment
       );
       expectAgreement(ahead, priceBook);
     }),
-    {numRuns: 12}
+    {numRuns: tries(12, 4)}
   );
-}, 120_000);
+});
 
 function expectAgreement({months, payments, purchases, growth}: GrowthAhead, priceBook: keyof typeof books): void {
   const [start, ...years] = payments;

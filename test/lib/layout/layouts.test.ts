@@ -111,7 +111,7 @@ test("layoutsOf(input) bills what plan() bills, and its shares lie within 0 and 
           expect(Number.isFinite(value) && value >= 0, `${path} is ${value}`).toBe(true);
       }
     }),
-    {numRuns: tries(60)}
+    {numRuns: tries(60, 5)}
   );
 });
 

@@ -85,10 +85,10 @@ test("one per cent more clusters never takes five per cent more, but for one nod
     fc.property(fleets, ({regions, priceBook, ...fleet}) => {
       if (growsSlowly({...fleet, regions: evenly(regions)}, priceBook)) compared++;
     }),
-    {numRuns: tries(500)}
+    {numRuns: tries(500, 60)}
   );
   expect(compared).toBeGreaterThan(0);
-}, 240_000);
+});
 
 test.each<[string, Fleet, PriceBookId]>([
   [

@@ -9,6 +9,7 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario, presets} from "../../../src/lib/scenario/scenario.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
+import {tries} from "../../tries.js";
 import {drawnCatalog} from "./drawn-catalog.js";
 
 /** Holds every draw against plan() of a catalogue with the drawn values in its rows. */
@@ -69,7 +70,7 @@ test("each draw of any scenario is what plan() gives", () => {
     fc.property(scenario, fc.integer({min: 0, max: 1_000}), (input, seed) => {
       expectPlans(input, catalog, {}, 4, seed);
     }),
-    {numRuns: 25}
+    {numRuns: tries(25)}
   );
 });
 
