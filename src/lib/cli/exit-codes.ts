@@ -59,7 +59,7 @@ export function obstacleProblem({notices}: {readonly notices: readonly Notice[]}
   );
 }
 
-/** The quotas that a plan needs more of, each with what to ask for: "aws/vpcs (Ask AWS for 101 VPCs before cluster 5)". */
+/** The quotas that a plan needs more of, each with what to ask for: "aws/vpcs (Ask AWS for 101 VPCs)". */
 export function quotaProblems({quotas, scenario}: Pick<Plan, "quotas" | "scenario">, catalog: Catalog): string[] {
   return quotasOver(quotas).map(
     (quota) => `${quota.id} (${quotaRequest(quota, {...quota, id: quota.region}, scenario, catalog)})`

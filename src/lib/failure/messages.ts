@@ -46,6 +46,10 @@ export interface FailureRowValues extends LossValues {
   /** To create the machines of those that went down elsewhere, by all management clusters that are left or set up anew. */
   readonly rebuildHours: Value;
   readonly message: string;
+  /** The same in few words, for columns: what stops, what it takes to go on, and the limits that are over then. */
+  readonly stops: readonly string[];
+  readonly takes: string;
+  readonly exceeds: readonly string[];
 }
 
 export type Loss = Numbers<LossValues>;
@@ -60,22 +64,36 @@ export interface Failure {
 /** What may be lost, as it is called in a sentence. */
 export const scopeWords = {site: "a zone", "management-cluster": "a management cluster", region: "a region"} as const;
 
-/** What a failure means, in two or three sentences: what it takes, who takes over, and what must stay. */
-export function failureMessage(loss: LossValues, consequence: Consequence, plan: PlanValues, catalog: Catalog): string {
+/** What a failure means: what it takes, who takes over, and what must stay. */
+export function failureWords(loss: LossValues, consequence: Consequence, plan: PlanValues, catalog: Catalog) {
   const {scope, id, region, down, unmanaged} = loss;
   const [dead, left] = [numberOf(down.clusters), numberOf(unmanaged.clusters)];
   const stranded = numberOf(consequence.stranded);
-  const sentences = [
-    lossSentence({down: dead, unmanaged: left}, say(catalog, `failure-part/${scope}`, {id, region}), catalog, {
+  const sentence = lossSentence(
+    {down: dead, unmanaged: left},
+    say(catalog, `failure-part/${scope}`, {id, region}),
+    catalog,
+    {
       time: left && formatDuration(numberOf(consequence.recoveryMinutes.likely)),
       others: scope === "region" && plan.scenario.clusters - dead - left
-    }),
+    }
+  );
+  const alsoLost = [
     ...centralSentences(loss, plan, catalog),
-    losesHosted(loss, plan) && say(catalog, "failure-hosted"),
-    ...takeoverSentences(loss, consequence, plan, catalog),
-    stranded > 0 && say(catalog, "failure-stranded", {clusters: stranded, region})
+    ...(losesHosted(loss, plan) ? [say(catalog, "failure-hosted")] : [])
   ];
-  return sentences.filter(Boolean).join(" ");
+  const staying = stranded > 0 ? [say(catalog, "failure-stranded", {clusters: stranded, region})] : [];
+  const {sentences, takes, exceeds} = takeoverWords(loss, consequence, plan, catalog);
+  return {
+    message: [sentence, ...alsoLost, ...sentences, ...staying].join(" "),
+    stops: [
+      say(catalog, dead || left ? "stops/some" : "stops/none", {down: dead, unmanaged: left}),
+      ...alsoLost,
+      ...staying
+    ],
+    takes,
+    exceeds
+  };
 }
 
 /** What becomes of the workload clusters if a part fails. */
@@ -104,19 +122,21 @@ function isOfFleetController(role: Role): boolean {
 }
 
 /** Where a region took all that it managed down with it, there is something to take over once that is made anew. */
-function takeoverSentences(loss: LossValues, consequence: Consequence, plan: PlanValues, catalog: Catalog): string[] {
+function takeoverWords(loss: LossValues, consequence: Consequence, plan: PlanValues, catalog: Catalog) {
   const {scope, region, unmanaged} = loss;
   const {outcome, takers, over, missing, places} = consequence;
-  if (outcome === "goes-on") return scope === "site" ? [say(catalog, "takeover/quorum")] : [];
-  if (outcome === "restored") return [say(catalog, "takeover/restored")];
   const isAnew = scope === "region" && !numberOf(unmanaged.clusters) && !plan.scenario.residency.includes(region);
   const isBeyond = outcome === "beyond-limits";
-  const limits = over.filter((limit) => (isBeyond ? limit.class === "hard" : !limit.alreadyOver));
-  const told = {takers, limits: limits.map(({words}) => words).join("; ")};
-  return [
-    say(catalog, `takeover/${outcome}${isAnew ? "/anew" : ""}`, {...told, ...hardwareOf(missing, catalog), places}),
-    ...(limits.length && !isBeyond ? [say(catalog, "takeover-limits", told)] : [])
-  ];
+  const isTaken = outcome !== "goes-on" && outcome !== "restored";
+  const exceeds = over
+    .filter((limit) => isTaken && (isBeyond ? limit.class === "hard" : !limit.alreadyOver))
+    .map(({words}) => words);
+  const told = {takers, limits: exceeds.join("; "), ...hardwareOf(missing, catalog), places, isAnew};
+  const sentences = [
+    ...(outcome !== "goes-on" || scope === "site" ? [`takeover/${outcome}${isTaken && isAnew ? "/anew" : ""}`] : []),
+    ...(exceeds.length && !isBeyond ? ["takeover-limits"] : [])
+  ].map((id) => say(catalog, id, told));
+  return {sentences, takes: say(catalog, `takes/${outcome}`, told), exceeds};
 }
 
 /** What it takes, and what that costs a month; larger machines may do without more nodes. */
@@ -136,12 +156,22 @@ function hardwareOf({nodes, vcpu, memoryGiB, machines, month}: MissingHardware, 
 /** What losses the management survives by itself, with more hardware, and not at all. */
 export function survivedSentence(failure: Pick<Failure, "rows">, catalog: Catalog): string {
   const lost = {yes: [] as string[], more: [] as string[], no: [] as string[]};
-  for (const row of failureScopes.map((scope) => worstFailure(failure, scope))) {
+  const worst = failureScopes.map((scope) => worstFailure(failure, scope));
+  for (const row of worst) {
     const isWithMore = managementAfterFailure(row) === "taken-over-with-more";
     lost[isWithMore ? "more" : isManagedAgain(row) ? "yes" : "no"].push(scopeWords[row.scope]);
   }
-  return say(catalog, `survives/${lost.yes.length ? "yes" : lost.more.length ? "more" : "no"}`, lost);
+  const beyond = worst
+    .filter(limitsExceeded)
+    .map((row) => say(catalog, "survives/beyond", {scope: scopeWords[row.scope], limits: row.limitsPassed}));
+  return [say(catalog, `survives/${lost.yes.length ? "yes" : lost.more.length ? "more" : "no"}`, lost), ...beyond].join(
+    " "
+  );
 }
+
+/** How many limits those exceed that take over clusters which still run. */
+const limitsExceeded = (row: FailureRow) =>
+  managementAfterFailure(row).startsWith("taken-over") ? row.limitsPassed : 0;
 
 /** A failure for a cell: "150 clusters cannot be changed for 37 min; restored elsewhere from a backup". */
 export function shortFailure(failure: FailureRow, catalog: Catalog): string {
@@ -153,7 +183,7 @@ export function shortFailure(failure: FailureRow, catalog: Catalog): string {
     down.clusters > 0 && say(catalog, "after-failure/down", {clusters: down.clusters}),
     unmanaged.clusters > 0 && say(catalog, "after-failure/unmanaged", {clusters: unmanaged.clusters, time}),
     !clusterShare && say(catalog, "after-failure/none"),
-    hasOthers && say(catalog, `after-failure/${outcome}`)
+    hasOthers && say(catalog, `after-failure/${outcome}`, {limits: limitsExceeded(failure)})
   ];
   return said.filter(Boolean).join("; ");
 }
@@ -163,10 +193,14 @@ export function worstLoss(losses: readonly Loss[], scope: FailureScope): Loss {
   return worst(losses, scope, (a, b) => a.clusterShare - b.clusterShare);
 }
 
-/** The failure of its scope after which the management fares worst, then the one that lacks most. */
+/** The failure of its scope after which the management fares worst, then the one that exceeds most limits, or lacks most. */
 export function worstFailure({rows}: Pick<Failure, "rows">, scope: FailureScope): FailureRow {
   const rank = ({outcome}: FailureRow) => failureOutcomes.indexOf(outcome);
-  return worst(rows, scope, (a, b) => rank(a) - rank(b) || a.missing.vcpu - b.missing.vcpu);
+  return worst(
+    rows,
+    scope,
+    (a, b) => rank(a) - rank(b) || a.limitsPassed - b.limitsPassed || a.missing.vcpu - b.missing.vcpu
+  );
 }
 
 function worst<L extends Loss>(all: readonly L[], scope: FailureScope, compare: (a: L, b: L) => number): L {

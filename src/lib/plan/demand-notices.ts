@@ -91,8 +91,8 @@ function quotasTooSmall({quotas, scenario}: Unnoticed, catalog: Catalog) {
   const over = quotasOver(quotas);
   const [first] = over;
   if (!first) return undefined;
-  const needed = over.map(({noun, region, remedy, capacity, demand, endsAt}) => {
-    return {noun, region, remedy, capacity: numberOf(capacity), demand: numberOf(demand), endsAt: numberOf(endsAt)};
+  const needed = over.map(({noun, region, remedy, capacity, demand}) => {
+    return {noun, region, remedy, capacity: numberOf(capacity), demand: numberOf(demand)};
   });
   const inOthers = over.some(({places}) => quotasOver(places).length > 1);
   const request = quotasText(needed, scenario, catalog);

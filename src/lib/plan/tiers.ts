@@ -133,10 +133,15 @@ function loadOf(tier: DedicatedTier, planned: Plan, catalog: Catalog): Fillings 
   const now = share(1);
   const each = share(2) - now; // what it takes grows along a line
   const most = ruleRow(catalog, "own-nodes-from").value / 100;
-  const from = (largestManaged(planned)?.clusters ?? 0) * (1 + (most - now) / each);
+  const clusters = largestManaged(planned)?.clusters ?? 0;
+  const from = clusters * (1 + (most - now) / each);
   const hasWorkers = planned.bill.some(({role}) => role === "platform");
   const isWithEtcd = tier === "etcd" || !hasWorkers;
-  return {share: formatPercent(now), from: each > 0 && Number(from.toPrecision(2)), isWithEtcd};
+  const ahead = each > 0 && {
+    from: Number(from.toPrecision(2)),
+    [planned.management.clusters > 1 ? "inEach" : "inOne"]: clusters
+  };
+  return {share: formatPercent(now), isWithEtcd, ...ahead};
 }
 
 /** What a tier fills of a usual worker with so many times the clusters in the largest management cluster. */

@@ -168,14 +168,18 @@ export function largestNode({scenario, catalog, rule}: Context): Amount {
   return amountOf((column) => fromTable(priceFile(priceBook, "shapes"), largest, column));
 }
 
-/** The targets with the IOPS that follow from etcd's writes, where those are more than its makers ask for. */
+/** The targets with the IOPS that follow from etcd's writes, where those are more than what is published. */
 export function targetsByDemand(targets: readonly TargetValues[], demand: DemandValues, {rule}: Context) {
   return targets.map((target) => {
     if (target.metric !== "iops" || typeof target.value === "string") return target;
     const value = figure("IOPS of an etcd disk", "IOPS")`
-      max({at least}${target.value},
+      max({the most that is published}${target.value},
       ceil({disk writes for each write}${rule("etcd-ios-per-write")} × {writes/s}${demand.peakWritesPerSecond.likely}))`;
-    return {...target, value, reason: "What its makers ask for, or what it writes in an upgrade where that is more"};
+    return {
+      ...target,
+      value,
+      reason: "The most that is published for a fleet of this size, or what etcd writes in an upgrade if that is more"
+    };
   });
 }
 

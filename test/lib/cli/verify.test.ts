@@ -89,7 +89,7 @@ test("headroom verify holds etcd's size against the quota that it really has", a
   expect((await headroom("verify --clusters 1500 --basis guide --prometheus planned.json")).over).toBe("");
   const {over, output} = await headroom("verify --clusters 1500 --basis guide --prometheus real.json");
   // 75 % of 2 GiB are 1,610.6 MB
-  expect(over).toBe("missed: 2,200 MB in etcd; it should hold at most 1,611, 75 % of your quota of 2 GiB");
+  expect(over).toBe("missed: etcd holds 2,200 MB; it should hold at most 1,611, 75 % of your quota of 2 GiB");
   expect(output).toContain("75 % of your quota of 2 GiB");
 });
 
@@ -112,7 +112,7 @@ test("headroom verify --cluster holds etcd against the smallest quota of its mem
   const members = lines.flatMap((line) => (line.startsWith("etcd") ? [raised, "etcd", raised] : line));
   files["cluster.txt"] = written(members).replace("1.5e+09", "1.8e+09");
   const {output, over} = await headroom("verify --cluster cluster.txt");
-  expect(over).toBe("missed: 1,800 MB in etcd; it should hold at most 1,611, 75 % of your quota of 2 GiB");
+  expect(over).toBe("missed: etcd holds 1,800 MB; it should hold at most 1,611, 75 % of your quota of 2 GiB");
   expect(output).toMatch(/^etcd takes 84 % of its quota/);
   expect(output).toContain("Read: the file of a cluster.");
   expect(output).not.toMatch(/6,442|<= 6 GiB|Beyond what is advised|not measured|was not asked/);

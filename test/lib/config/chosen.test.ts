@@ -84,7 +84,7 @@ test("up.sh(nkp) makes the management cluster by Nutanix' installer, with the si
 
 test("README.md names the quotas that the plan needs, and what CAPZ signs in with", () => {
   const aws = {clusters: 140, machines: 3_100, provider: "aws"} as const;
-  expect(textOf(aws, "README.md")).toMatch(/^- Ask AWS for .* Elastic IPs before cluster \d/m);
+  expect(textOf(aws, "README.md")).toMatch(/^- Ask AWS for .* Elastic IPs/m);
   const aks = textOf({clusters: 60, provider: "azure", controlPlaneMachines: 0}, "README.md");
   expect(aks).toContain("az identity create");
   expect(aks).not.toContain("AZURE_NODE_IDENTITY_NAME"); // AKS brings an identity of its own

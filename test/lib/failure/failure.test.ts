@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {explainWithFailure, failureOf} from "../../../src/lib/failure/failure.js";
-import {worstFailure} from "../../../src/lib/failure/messages.js";
+import {shortFailure, survivedSentence, worstFailure} from "../../../src/lib/failure/messages.js";
 import type {BillLine} from "../../../src/lib/model/bill.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {rollout} from "../../../src/lib/rollout/rollout.js";
@@ -200,4 +200,19 @@ test("failureOf(plan) of any fleet adds up: nobody is down and unmanaged at once
     }),
     {numRuns: tries(40)}
   );
+});
+
+test("every view says so where those that take over exceed a limit", () => {
+  // 12,000 Machine objects in the one that is left are tested; 18,000 are not
+  const fleet = (machines: number) => failing({clusters: 300, machines, layout: "multi", managementClusters: 2});
+  const [small, large] = [fleet(3_000), fleet(18_000)];
+  const row = worstFailure(large, "management-cluster");
+  expect(row.exceeds).toContainEqual(expect.stringMatching(/Machine objects/));
+  const limits = `${row.exceeds.length} limit`;
+  expect(row.message).toContain(`That exceeds a limit: ${row.exceeds.join("; ")}.`);
+  expect(survivedSentence(large, catalog)).toContain(`a management cluster, those that take over exceed ${limits}`);
+  expect(shortFailure(row, catalog)).toContain(`beyond ${limits}`);
+  expect(row.stops).toEqual(["150 clusters run on but cannot be changed."]);
+  expect(survivedSentence(small, catalog)).not.toContain("limit");
+  expect(shortFailure(worstFailure(small, "management-cluster"), catalog)).not.toContain("limit");
 });

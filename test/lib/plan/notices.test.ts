@@ -49,7 +49,7 @@ test("notices name a field of the scenario, the warnings first", () => {
 test("extrapolated counts only constants that a plan rests on: those of Ironic with Metal3", () => {
   const counted = (input: ScenarioInput) => {
     const said = notices({clusters: 100, machines: 2_000, basis: "demand", ...input}).map(({message}) => message);
-    return said.flatMap((message) => /extrapolates (.+) measured/.exec(message)?.[1] ?? []);
+    return said.filter((message) => message.includes("measurements end at"));
   };
   const [metal3, aws] = [counted({provider: "metal3"}), counted({provider: "aws"})];
   expect(aws.length).toBeGreaterThan(0);

@@ -46,7 +46,7 @@ function takesNamedStep(before: Plan, after: Plan, catalog: Catalog): boolean {
   if (sizes?.[0] !== sizes?.[1]) return true;
   if (metrics?.[0] !== undefined || metrics?.[1] === undefined) return false;
   const row = tierRows(before, catalog).find(({id}) => id === "observability");
-  expect(row?.why).toMatch(/on separate nodes from about [\d,]+ clusters on/);
+  expect(row?.why).toMatch(/separate nodes from about [\d,]+ clusters in one management cluster/);
   return true;
 }
 

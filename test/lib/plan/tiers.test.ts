@@ -21,7 +21,9 @@ test("tierRows(plan) has a row for what is off, with what it adds once it is swi
     ["object-storage", false]
   ]);
   const etcd = rows.find(({id}) => id === "etcd");
-  expect(etcd?.why).toMatch(/^Runs on the control plane; on separate nodes from about [\d,]+ clusters on\.$/);
+  expect(etcd?.why).toMatch(
+    /^Runs on the control plane\. It needs separate nodes from about [\d,]+ clusters in one management cluster; yours has \d+\.$/
+  );
   const own = plan({clusters: 60, ...etcd?.input}, catalog);
   expect(etcd?.added?.month).toBeCloseTo((own.cost?.month.plan ?? 0) - (planned.cost?.month.plan ?? 0), 2);
 });
@@ -46,4 +48,10 @@ test("managedOffer(plan) is the fee of the cloud in place of what the control pl
   expect(managedOffer(managed, catalog)).toBeUndefined();
   const own = await pricedCatalog("onprem");
   expect(managedOffer(plan({provider: "azure", priceBook: "onprem"}, own), own)).toBeUndefined();
+});
+
+test("a tier without nodes of its own counts clusters in one of several management clusters", async () => {
+  const catalog = await pricedCatalog("onprem");
+  const rows = tierRows(plan({clusters: 1_800, managementClusters: 6, layout: "multi"}, catalog), catalog);
+  expect(rows.find(({id}) => id === "etcd")?.why).toMatch(/in one management cluster; yours have 300[.]$/);
 });

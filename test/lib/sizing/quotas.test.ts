@@ -13,7 +13,7 @@ const quota = (input: ScenarioInput, id: string) => quotasOf(input).find((row) =
 function requests(input: ScenarioInput): string[] {
   const {quotas, scenario} = plan(input, catalog);
   return quotasOver(quotas).flatMap((each) =>
-    quotasOver(each.places).map((place) => quotaRequest(each, place, scenario, catalog))
+    quotasOver(each.places).map((place) => `${quotaRequest(each, place, scenario, catalog)} (cluster ${place.endsAt})`)
   );
 }
 
@@ -21,10 +21,10 @@ function requests(input: ScenarioInput): string[] {
 // Network Load Balancer, of 5, 5, 5 in each zone, and 50
 test("quotas of AWS name Elastic IPs first, at the first cluster, then VPCs, NAT gateways and load balancers", () => {
   expect(requests({provider: "aws", clusters: 100})).toEqual([
-    "Ask AWS for 303 Elastic IPs before cluster 1",
-    "Ask AWS for 102 VPCs before cluster 4",
-    "Ask AWS for 101 NAT gateways in each zone before cluster 5",
-    "Ask AWS for 101 Network Load Balancers before cluster 50"
+    "Ask AWS for 303 Elastic IPs (cluster 1)",
+    "Ask AWS for 102 VPCs (cluster 4)",
+    "Ask AWS for 101 NAT gateways in each zone (cluster 5)",
+    "Ask AWS for 101 Network Load Balancers (cluster 50)"
   ]);
 });
 
@@ -47,9 +47,9 @@ test("one workload cluster on AWS needs six Elastic IPs, three of them for its m
 
 test("quotas of managed services count the clusters that they run; one that nobody raises takes another project", () => {
   const fleet = {clusters: 150, controlPlaneMachines: 0} as const;
-  expect(requests({...fleet, provider: "azure"})).toEqual(["Ask Azure for 150 AKS clusters before cluster 101"]);
+  expect(requests({...fleet, provider: "azure"})).toEqual(["Ask Azure for 150 AKS clusters (cluster 101)"]);
   expect(requests({...fleet, provider: "gcp"})).toEqual([
-    "Use more than one project: 2 with 100 GKE clusters each, before cluster 101"
+    "Use more than one project: 2 with 100 GKE clusters each (cluster 101)"
   ]);
   // CAPA makes a network for each EKS cluster as well, but no load balancer
   expect(quotasOver(quotasOf({...fleet, provider: "aws"})).map(({id}) => id)).toEqual([
@@ -78,7 +78,7 @@ test("quotas count each region by itself, and those of a subscription all region
     ["eastus", 752] // with two management clusters
   ]);
   expect(quota(azure, "azure/resource-groups")).toMatchObject({region: "", demand: 1_003, endsAt: 978});
-  expect(requests(azure)).toContain("Ask Azure in westeurope for 502 public IP addresses before cluster 5");
+  expect(requests(azure)).toContain("Ask Azure in westeurope for 502 public IP addresses (cluster 5)");
 });
 
 // Giant Swarm: 1,061 machines have 2,000 to 2,976 reconciles in 10 minutes, 3.3 to 5 a second (prometheus-rules 2113, 2102)
@@ -99,7 +99,7 @@ test("a user of vCenter has 550 sessions, of which each cluster takes three", ()
   const sessions = (clusters: number) => quota({provider: "vsphere", clusters}, "vsphere/sessions");
   expect(sessions(5)).toMatchObject({demand: 18, status: "ok"});
   expect(requests({provider: "vsphere", clusters: 200})).toEqual([
-    "Use more than one account: 2 with 550 vCenter sessions each, before cluster 183"
+    "Use more than one account: 2 with 550 vCenter sessions each (cluster 183)"
   ]);
 });
 
@@ -135,3 +135,10 @@ function quotasAt(planned: Plan, clusters: number) {
   const regions = regionLoads(scenario.regions, scenario);
   return inNumbers(() => quotasFor({scenario, regions, managers: managersIn(planned)}, catalog));
 }
+
+test("a fleet is not told to ask before a cluster that it has long since", () => {
+  const {notices} = plan({clusters: 180, provider: "aws"}, catalog);
+  const {message} = notices.find(({code}) => code === "quotas") ?? {};
+  expect(message).toMatch(/^Ask AWS for 543 Elastic IPs, 182 VPCs, /); // three for each cluster, and for the one that manages them
+  expect(message).not.toContain("before cluster");
+});

@@ -103,7 +103,7 @@ test("measuredAgainst(plan, answers) holds targets and bounds, and a missed one 
   expect(failures({measured: bad}, verify())).toMatchInlineSnapshot(`
     [
       "WAL fsync, p99 is 40 ms, the target at most 5 ms",
-      "7,000 MB in etcd; it should hold at most 6,442, 75 % of the 8 GiB that this plan sets, as your quota was not read",
+      "etcd holds 7,000 MB; it should hold at most 6,442, 75 % of the 8 GiB that this plan sets, as your quota was not read",
     ]
   `);
 });
