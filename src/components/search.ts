@@ -1,29 +1,16 @@
 import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
-import type {Catalog} from "../lib/catalog/tables.js";
-import {type FieldKey, fieldKeys, fields} from "../lib/scenario/fields.js";
-import {optionText} from "../lib/scenario/link.js";
-import {formatExact} from "../lib/text/format.js";
+import type {Entry, SearchIndex} from "../data/search-index.js";
+import {searchOf} from "../lib/text/search.js";
 import {siteRoot} from "./explain.js";
 import {editField} from "./scenario.js";
-import {sitePages} from "./site-pages.js";
 
-const MOST = 12;
+const MOST = 8;
 
-interface Entry {
-  readonly title: string;
-  readonly note: string;
-  readonly address: string;
-  /** What else it is found by. */
-  readonly about?: string;
-  /** A field of the scenario, which is edited where one is. */
-  readonly field?: FieldKey;
-}
-
-const input = html<HTMLInputElement>`<input type="search" aria-label="Search pages, settings, limits and constants" placeholder="etcd, licences, running cluster …" oninput=${find}>`;
+const input = html<HTMLInputElement>`<input type="search" aria-label="Search with a question or a few words" placeholder="Why is etcd full? Which instance type?" oninput=${find}>`;
 const list = html`<ul class="results"></ul>`;
 const dialog = html<HTMLDialogElement>`<dialog class="search-dialog" aria-label="Search">${input}${list}</dialog>`;
-let known: readonly Entry[] = [];
+let search: ((query: string) => readonly Entry[]) | undefined;
 
 dialog.addEventListener("click", ({target}) => target === dialog && dialog.close());
 dialog.addEventListener("keydown", (event) => {
@@ -40,58 +27,22 @@ dialog.addEventListener("keydown", (event) => {
 export async function openSearch(): Promise<void> {
   document.getElementById("observablehq-main")?.append(dialog);
   dialog.showModal();
-  if (!known.length) known = entries(await FileAttachment("../data/catalog.json").json());
+  const {entries, ...vocabulary}: SearchIndex = await FileAttachment("../data/search.json").json();
+  search ??= searchOf(entries, vocabulary);
   find();
 }
 
 function find(): void {
-  const words = input.value.toLowerCase().split(/\s+/).filter(Boolean).map(stemOf);
-  const has = (text: string) => words.every((word) => text.toLowerCase().includes(word));
-  const isSeen = ({title, note}: Entry) => has(`${title} ${note}`);
-  const found = known
-    .filter(({title, note, about = ""}) => has(`${title} ${note} ${about}`))
-    .sort((a, b) => Number(isSeen(b)) - Number(isSeen(a)));
-  list.replaceChildren(...(found.length ? found.slice(0, MOST).map(item) : [html`<li>No results.</li>`]));
+  const found = search?.(input.value).slice(0, MOST).map(item) ?? [];
+  const isAsked = search && input.value.trim();
+  list.replaceChildren(...(found.length || !isAsked ? found : [html`<li>Nothing has these words.</li>`]));
 }
 
-/** A word without its ending, so that "upgrade" finds "upgrading". */
-const stemOf = (word: string) => word.replace(/(?<=....)(?:ing|ure|ed|es|e|s)$/, "");
-
-function item({title, note, address, field}: Entry): HTMLElement {
+function item({title, note, place, address, field}: Entry): HTMLElement {
   const open = (event: Event) => {
     if (field && !editField(field)) return;
     if (field) event.preventDefault();
     dialog.close();
   };
-  return html`<li><a href=${siteRoot() + address} onclick=${open}>${title}<small>${note}</small></a></li>`;
-}
-
-function entries({limits, constants, rules}: Catalog): Entry[] {
-  const settings = fieldKeys.map((field) => {
-    const {label, help, ...rest} = fields[field];
-    const about =
-      rest.type === "choice" ? rest.options.map((option) => optionText(fields[field] as never, option)).join(" ") : "";
-    return {title: label, note: `A setting: ${help}`, address: "", about, field};
-  });
-  return [
-    ...sitePages.map(({path, title, question, about = ""}) => ({
-      title,
-      note: question,
-      address: path && `${path}.html`,
-      about
-    })),
-    ...settings,
-    ...limits.map(({id, label, why}) => ({
-      title: label,
-      note: "A limit",
-      address: `pages/limits.html#${id}`,
-      about: why
-    })),
-    ...[...constants.map(({likely: value, ...row}) => ({...row, value})), ...rules].map((row) => ({
-      title: row.label,
-      note: `${formatExact(row.value)} ${row.unit ?? ""} · ${row.kind}, ${row.source}`,
-      address: `pages/measurements.html#${row.source}`,
-      about: row.id
-    }))
-  ];
+  return html`<li><a href=${siteRoot() + address} onclick=${open}>${title}<small>${[title.startsWith(place) ? "" : place, note].filter(Boolean).join(" · ")}</small></a></li>`;
 }

@@ -5,8 +5,6 @@ export interface SitePage {
   readonly menu?: string;
   readonly title: string;
   readonly question: string;
-  /** Words that people look for and the question does not have. */
-  readonly about?: string;
 }
 
 /** Every page of the site, in the order of a meeting; tests, the bench and the weight check walk through it. */
@@ -16,70 +14,31 @@ export const sitePages: readonly SitePage[] = [
     path: "pages/growth",
     menu: "Plan",
     title: "Growth",
-    question: "When does it run out, and what do we order by when?",
-    about: "next management cluster forecast quota purchase outgrown"
+    question: "When does it run out, and what do we order by when?"
   },
-  {
-    path: "pages/cost",
-    menu: "Cost",
-    title: "Cost",
-    question: "Where does the money go, and what would change it?",
-    about: "budget price commitment reserved savings upfront licences license sure risk"
-  },
-  {
-    path: "pages/bill",
-    menu: "Cost",
-    title: "Bill",
-    question: "What exactly do we order?",
-    about: "materials bom"
-  },
-  {
-    path: "pages/memo",
-    menu: "Decide",
-    title: "Decide",
-    question: "What do we propose to decide?",
-    about: "decision memo compare plans"
-  },
-  {
-    path: "pages/layouts",
-    menu: "Decide",
-    title: "Layouts",
-    question: "One management cluster, or one in each region?",
-    about: "takes over disaster recovery"
-  },
-  {
-    path: "pages/limits",
-    menu: "Limits",
-    title: "Limits",
-    question: "What breaks first, and what if something fails?",
-    about: "failure region lost outage disaster recovery quota"
-  },
-  {
-    path: "pages/workload",
-    menu: "Limits",
-    title: "One cluster",
-    question: "What does one workload cluster need?"
-  },
+  {path: "pages/cost", menu: "Cost", title: "Cost", question: "Where does the money go, and what would change it?"},
+  {path: "pages/bill", menu: "Cost", title: "Bill", question: "What exactly do we order?"},
+  {path: "pages/memo", menu: "Decide", title: "Decide", question: "What do we propose to decide?"},
+  {path: "pages/layouts", menu: "Decide", title: "Layouts", question: "One management cluster, or one in each region?"},
+  {path: "pages/limits", menu: "Limits", title: "Limits", question: "What breaks first, and what if something fails?"},
+  {path: "pages/workload", menu: "Limits", title: "One cluster", question: "What does one workload cluster need?"},
   {
     path: "pages/configuration",
     menu: "Build",
     title: "Configuration",
-    question: "Which files, flags and alerts do we apply?",
-    about: "upgrade window time steps rollout operations troubleshooting"
+    question: "Which files, flags and alerts do we apply?"
   },
   {path: "pages/targets", menu: "Build", title: "Disks", question: "How fast must disks and network be?"},
   {
     path: "pages/verification",
     menu: "My cluster",
     title: "My cluster",
-    question: "Is the management cluster that I run big enough, and what is wrong with it?",
-    about: "running real check verify fio prometheus kube-api-qps"
+    question: "Is the management cluster that I run big enough, and what is wrong with it?"
   },
   {
     path: "pages/measurements",
     title: "Evidence",
-    question: "Does the model agree with what was measured, and where is each number from?",
-    about: "sources measurements corrections guides tables"
+    question: "Does the model agree with what was measured, and where is each number from?"
   }
 ];
 

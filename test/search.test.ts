@@ -1,0 +1,125 @@
+import {readFileSync} from "node:fs";
+import {expect, test} from "vitest";
+import {searchIndex} from "../src/data/search-index.js";
+import {searchOf} from "../src/lib/text/search.js";
+import {library} from "./library.js";
+
+const {entries, ...vocabulary} = searchIndex(library);
+const search = searchOf(entries, vocabulary);
+
+/** Where a result leads: "index", "cost#books", "configuration#troubleshooting:trouble-etcd-slow", "setting layout". */
+const placeOf = ({address, field}: (typeof entries)[number]) =>
+  field ? `setting ${field}` : address.replace(/^pages\/|\.html/g, "").replace(/^(?=#|$)/, "index");
+
+/** Questions of which none of the first three results is a place with the answer. */
+const missed = (questions: Readonly<Record<string, RegExp>>) =>
+  Object.entries(questions).flatMap(([question, answer]) => {
+    const first = search(question).slice(0, 3).map(placeOf);
+    return first.some((place) => answer.test(place)) ? [] : `${question}: ${first.join(", ")}`;
+  });
+
+const [sized, etcdFull, killed] = [/^index$/, /trouble-etcd-(nospace|large)$/, /trouble-controller-oom$/];
+
+test("what beginners ask in public leads to its answer", () => {
+  expect(
+    missed({
+      "how big must my management cluster be": sized,
+      "hardware requirements": sized,
+      "why is etcd full": etcdFull,
+      "database space exceeded": /trouble-etcd-nospace$/,
+      "no space": /trouble-etcd-nospace$/,
+      "which instance type": /^bill$/,
+      OOMKilled: killed,
+      oom: killed,
+      "high availability": /^limits#failures$/,
+      "upgrade management cluster": /^configuration#upgrade$/,
+      "etcd disk iops": /^targets$/,
+      iops: /^targets$/,
+      latency: /^targets$/,
+      "prometheus ram": /^bill(#platform)?$|^limits#demand$/,
+      "s3 requests": /^cost#(lines|not-included)$/,
+      "how many clusters can one manage": /^limits$/,
+      "How many clusters can one manager take?": /^limits$/,
+      'Why is etcd full ("mvcc: database space exceeded")?': /trouble-etcd-nospace$/,
+      "Which machine for a master, which instance type?": /^bill$/,
+      "Which memory limit for a manager that is OOMKilled?": killed,
+      "Is kind on one machine enough, and what if it dies?": /^limits#failures$|^layouts$/,
+      "Can another cluster take over?": /^layouts$/,
+      "How large a disk for the Thanos compactor?": /^bill$/,
+      "How many clusters can one Argo CD serve?": /^bill#platform$/,
+      "Why so many S3 requests with Thanos, and what do they cost?": /^cost#(lines|not-included)$/,
+      "EKS or a control plane of my own?": /^setting managedControlPlane$/,
+      "What happens to old workload clusters when the hub is upgraded?": /^configuration#upgrade$/
+    })
+  ).toEqual([]);
+});
+
+/** Model-labelled, as those below. */
+const others = {
+  "do savings plans pay off": /^cost#books$|^setting commitment$/,
+  "is azure cheaper than amazon": /^cost#books$/,
+  "when do we need a second hub": /^growth$|^layouts$|^limits$/,
+  "datacenter outage": /^limits#failures$|^layouts$/,
+  "client-side throttling in the logs": /trouble-throttling-log$/,
+  "api server returns 429": /trouble-too-many-requests$/,
+  "machines stuck without an ip": /trouble-no-addresses$/,
+  "send a quote request to our reseller": /^memo#order$/,
+  "can I believe these numbers": /^measurements$/,
+  "is my ssd good enough for etcd": /^verification#disk$|^targets$/,
+  "data must stay in the EU": /^setting residency$/,
+  "how long are metrics kept": /^setting \w*[rR]etention/,
+  "elastic ip quota": /^limits#(quotas|provider)$/,
+  "max pods per node": /^workload/,
+  "vmware licenses": /^cost#not-included$/,
+  "export to excel": /^bill$|^memo#order$/,
+  "etcd backup script": /^configuration(#files)?$/,
+  "cluster creation takes forever": /trouble-creation-slow$|^configuration#upgrade$/,
+  "deprecated flags in my kubeadm config": /^configuration#check$/,
+  "something to show my boss": /^memo$/
+};
+
+/** Asked after words and weights were set: none of these is a reason to change them. */
+const unseen = {
+  "what does it cost per month": /^cost$/,
+  "etcd is slow": /trouble-etcd-slow$/,
+  "heartbeat interval": /^targets#etcd$/,
+  "how to run fio": /^verification#disk$/,
+  "controller uses 100% cpu": /trouble-controllers-cpu$/,
+  "should I shard the controllers": /^setting shards$|^layouts$/,
+  "graviton or arm processors": /^setting architecture$/,
+  "we have a negotiated price list": /^cost#prices$|^setting (prices|ownBook)$/,
+  "three or five etcd members": /^setting etcdMembers$/,
+  "how long to upgrade 500 clusters": /^configuration#upgrade$/,
+  "where do the constants come from": /^measurements/,
+  "workqueue depth keeps rising": /trouble-queue-grows$/,
+  "coredns replicas": /^workload/,
+  "what if we double next year": /^growth$|^setting (to|growthPercent)$/,
+  "overhead of rancher": /^bill#platform$|^setting platform$/,
+  "will it fit on our spare hosts": /^setting (free|ownHosts)$/,
+  "scrape interval": /^setting scrapeSeconds$/,
+  "lose an availability zone": /^limits#failures$/,
+  "prometheus alert rules": /^configuration(#files)?$/,
+  "is my running cluster undersized": /^verification$/
+};
+
+test.each([others, unseen])("four in five of further questions lead to their answer as well (%#)", (questions) => {
+  const wrong = missed(questions);
+  expect(wrong.length, wrong.join("\n")).toBeLessThanOrEqual(Object.keys(questions).length / 5);
+});
+
+test("a word is found in any form and while it is typed, but not inside another", () => {
+  for (const word of ["upgrading", "Upgrades", "upgr"]) expect(missed({[word]: /^configuration#upgrade$/})).toEqual([]);
+  expect(search("oom").filter(({title}) => /headroom/i.test(title))).toEqual([]);
+  for (const nothing of ["", "how is it", "zzzz", "(*["]) expect(search(nothing)).toEqual([]);
+});
+
+test("every result leads to a section that its page has", () => {
+  const places = new Set(entries.filter(({field}) => !field).map((entry) => placeOf(entry).replace(/:.*/, "")));
+  const dead = [...places].filter((place) => {
+    const [page, id] = place.split("#");
+    const source = readFileSync(page === "index" ? "src/index.md" : `src/pages/${page}.md`, "utf8");
+    return id && !source.includes(`id="${id}"`) && !source.includes(`id: "${id}"`);
+  });
+  expect(places.size).toBeGreaterThan(30);
+  expect(dead).toEqual([]);
+});
