@@ -63,6 +63,7 @@ export const nameAxis = (width: number) => Plot.axisY({label: null, lineWidth: (
 export function nameRows(width: number, names: readonly string[], row = 26) {
   const longest = Math.max(...names.map(({length}) => length));
   const room = Math.min(WIDE * longest, nameWidth(width) - TICK);
-  const height = 50 + names.length * Math.max(row, LINE * Math.ceil((USUAL * longest) / room) + 4);
+  const lines = USUAL * longest <= room ? 1 : Math.ceil((WIDE * longest) / room); // a line ends with a whole word
+  const height = 50 + names.length * Math.max(row, LINE * lines + 4);
   return {width, height, marginLeft: room + TICK, marginRight: 60, y: {label: null, domain: names}};
 }

@@ -62,7 +62,9 @@ document.addEventListener("click", ({target}) => {
   path = number.dataset.explain ?? "";
   name = number.closest<HTMLElement>("[data-plan]")?.dataset.plan ?? "";
   document.getElementById("observablehq-main")?.append(panel);
-  panel.classList.toggle("left", number.getBoundingClientRect().left > innerWidth / 2);
+  const steps = document.querySelector(".do")?.getBoundingClientRect(); // at the right, and read along with the numbers
+  const coversSteps = steps !== undefined && steps.top < innerHeight && steps.bottom > innerHeight / 3;
+  panel.classList.toggle("left", coversSteps || number.getBoundingClientRect().left > innerWidth / 2);
   render();
   if (!panel.open) panel.show();
   close.focus({preventScroll: true});

@@ -33,7 +33,7 @@ export function sideBySide({columns, caption, faults, date}: LayoutsAhead): HTML
       row("If a management cluster fails today", ({clusterFails}) => clusterFails),
       row("If a region fails today", ({regionFails}) => regionFails),
       row("Decision", decision)
-    ]}</tbody></table>${faults && html`<p class="aside">${faults}</p>`}</div>`);
+    ]}</tbody></table>${faults && html`<p><small>${faults}</small></p>`}</div>`);
 }
 
 function picture({id, regions}: LayoutColumn): HTMLElement {

@@ -202,7 +202,7 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
     }
     const query = withPageParameters(formatLink(value, catalog), pageParametersOf(location.search));
     if (query !== location.search) history.replaceState(null, "", location.pathname + query + location.hash);
-    link.textContent = location.href;
+    link.textContent = `${new Date().toLocaleDateString("en-GB", {dateStyle: "long"})}, ${location.href}`;
     showChanges();
     goOn();
   }

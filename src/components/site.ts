@@ -1,6 +1,8 @@
 /** What every page has: links that take the scenario along, the search, and sections that open for their address. */
 
-const SETTLING_MS = 3_000;
+import {unbroken} from "../lib/text/unbroken.js";
+
+const SETTLING_MS = 10_000;
 
 /** Links to other pages carry the query of this one, unless they have their own. */
 function carry({target}: Event): void {
@@ -25,11 +27,14 @@ addEventListener("keydown", (event) => {
   search();
 });
 
-/** Opens the sections around the element that the address names, or shows the row of a long table, and goes there. */
+/**
+ * Opens the sections around the element that the address names, or shows the row of a long table, and goes there. "#limits:etcd-db"
+ * is that row where the plan has it, and else its section.
+ */
 async function goToHash(): Promise<void> {
-  const id = decodeURIComponent(location.hash.slice(1));
+  const [section = "", id = section] = decodeURIComponent(location.hash.slice(1)).split(":");
   const {standInFor} = await import("./moved.js");
-  const target = document.getElementById(id) ?? document.getElementById(standInFor(id));
+  const target = document.getElementById(id) ?? document.getElementById(standInFor(section) || section);
   if (target) target.hidden = false;
   for (let at: Element | null = target; at; at = at.parentElement) if (at instanceof HTMLDetailsElement) at.open = true;
   target?.scrollIntoView();
@@ -45,14 +50,15 @@ if (location.hash) {
   setTimeout(stop, SETTLING_MS);
 }
 
-/** A page is busy until its heading has the answer. */
-const main = document.getElementById("observablehq-main");
-const answering = new MutationObserver(() => {
-  const isBusy = Boolean(document.querySelector("h1 observablehq-loading"));
-  main?.setAttribute("aria-busy", String(isBusy));
-  if (!isBusy) answering.disconnect();
-});
-answering.observe(document.body, {childList: true, subtree: true});
+/** A page is busy until its heading has the answer, in which no line ends inside a date or at the hyphen of a region. */
+const heading = document.querySelector("h1") ?? document.createElement("h1");
+function followHeading(): void {
+  heading.closest("main")?.setAttribute("aria-busy", String(Boolean(heading.querySelector("observablehq-loading"))));
+  const texts = document.createTreeWalker(heading, NodeFilter.SHOW_TEXT);
+  for (let text = texts.nextNode(); text; text = texts.nextNode()) text.nodeValue = unbroken(text.nodeValue ?? "");
+}
+followHeading();
+new MutationObserver(followHeading).observe(heading, {childList: true, subtree: true});
 
 /** What has the focus keeps it where a cell puts a new element in its place: a box, a button or a number of the same name. */
 let focused: HTMLElement | undefined;

@@ -133,7 +133,7 @@ export async function goTo(page: Page, title: string): Promise<void> {
 /** The answer of a page, as a person sees it: its title, and what stands below. */
 export async function headlineOf(page: Page): Promise<string> {
   const parts = await page.locator("h1, .lead").allTextContents();
-  return parts.filter(Boolean).join(" ");
+  return parts.filter(Boolean).join(" ").replaceAll("\u00a0", " ").replaceAll("\u2011", "-");
 }
 
 /** Whether the title of an explanation is about a number as a cell shows it: with three digits, or USD and minutes in whole ones. */

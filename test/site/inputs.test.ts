@@ -44,3 +44,32 @@ test("the configuration is a short list of files, and more of them where somebod
   await expect.poll(() => page.locator("td", {hasText: "--etcd-quorum-read"}).count()).toBeGreaterThan(0);
   expect(problems).toEqual([]);
 });
+
+test("a question that is typed into the search leads to its answer, which is unfolded", async () => {
+  const {page, problems, requests} = await visit("pages/bill?clusters=140&basis=demand", {folded: true});
+  expect(requests.filter(({url}) => url.includes("search"))).toEqual([]);
+  await page.getByRole("button", {name: "Search"}).click();
+  await page.getByRole("searchbox").fill("database space exceeded");
+  await page.getByRole("link", {name: /^etcd refuses writes/}).click();
+  await page.locator("#trouble-etcd-nospace").waitFor();
+  expect(parameter(page.url(), "clusters")).toBe("140");
+  expect(problems).toEqual([]);
+});
+
+test("until its answer is there, a page says so, is busy, and shows nothing that speaks of the answer", async () => {
+  const {page} = await visit("pages/workload");
+  let release = () => {};
+  const held = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(/reference\.\w+\.json/, (route) => held.then(() => route.continue()));
+  await page.reload({waitUntil: "commit"});
+  await page.getByRole("heading", {name: "Working it out …"}).waitFor();
+  expect(await page.locator("main").getAttribute("aria-busy")).toBe("true");
+  expect(await page.getByText("This is one of the clusters").isVisible()).toBe(false);
+  release();
+  await page.getByText("This is one of the clusters").waitFor();
+  expect(await page.locator("main").getAttribute("aria-busy")).toBe("false");
+  expect(await page.locator(".chart svg > desc").textContent()).toMatch(/^The nearest are: .* %/);
+  await expect.poll(() => page.locator(".table[tabindex]").count()).toBe(0);
+});

@@ -63,14 +63,18 @@ function step(from: unknown, key: string): unknown {
   return Object.hasOwn(from, key) ? (from as Record<string, unknown>)[key] : undefined;
 }
 
+/** A cluster that could be twice as large is far from its limits. */
+const FAR = 0.5;
+
 export function workloadHeadline(workload: Workload, beyond: readonly Beyond[], catalog: Catalog): string {
   const {cluster, controlPlane, dns, addresses, limits} = workload;
   const [first] = limits;
   const over = overLimits(limits).length;
   const tests = beyond.find(({id}) => id === "nodes" || id === "pods");
+  const standing = (first?.used.likely ?? 0) < FAR ? "far" : first?.status;
   const said = [
+    say(catalog, `workload/${standing}`, {nodes: cluster.nodes.likely, over}),
     say(catalog, "workload/needs", {
-      nodes: cluster.nodes.likely,
       pods: cluster.pods.likely,
       apiServers: controlPlane.apiServers.likely,
       dns: Math.max(dns.replicas.likely, dns.external.likely), // the guide's rule is below what was measured
@@ -80,8 +84,7 @@ export function workloadHeadline(workload: Workload, beyond: readonly Beyond[], 
       say(catalog, "workload/limit", {
         limit: first.label,
         class: limitClassWords[first.class],
-        used: formatPercent(first.used.likely),
-        over: over > 1 && over
+        used: formatPercent(first.used.likely)
       }),
     tests && `${tests.message}.`
   ];
