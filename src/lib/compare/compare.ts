@@ -12,7 +12,7 @@ import {isNoBetter, type LayoutOption, layoutsOf} from "../layout/layouts.js";
 import type {Notice} from "../model/bill.js";
 import {fixedRange, type Range} from "../model/estimates.js";
 import {notice} from "../model/say.js";
-import {purchaseRegions} from "../plan/headline.js";
+import {isInfeasible, purchaseRegions} from "../plan/headline.js";
 import {hostsOf, type Plan} from "../plan/plan.js";
 import {rollUpOfRole} from "../plan/roll-up.js";
 import {type FieldKey, fieldKeys, fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
@@ -282,7 +282,7 @@ export function layoutsToDecide(input: ScenarioInput, catalog: Catalog): Scenari
 }
 
 function feasibleOthers(options: readonly LayoutOption[]): LayoutOption[] {
-  return options.filter(({isCurrent, feasibility}) => !isCurrent && feasibility.feasible);
+  return options.filter(({isCurrent, plan}) => !isCurrent && !isInfeasible(plan));
 }
 
 function named({name}: ScenarioInput, {id, input}: LayoutOption): ScenarioInput {

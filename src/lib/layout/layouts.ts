@@ -1,23 +1,18 @@
 import type {Catalog} from "../catalog/tables.js";
-import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import {lossesOf} from "../failure/losses.js";
 import {worstLoss} from "../failure/messages.js";
-import {say} from "../model/say.js";
 import {inNumbers, type Numbers} from "../model/value.js";
-import {remedyFor} from "../plan/demand-notices.js";
-import {isInfeasible} from "../plan/headline.js";
 import {type Plan, type PlanValues, plan} from "../plan/plan.js";
 import type {Region} from "../scenario/field-kinds.js";
-import {type FieldKey, fields, layouts, type ScenarioInput} from "../scenario/fields.js";
+import {fields, layouts, type ScenarioInput} from "../scenario/fields.js";
 import {limitUsed} from "../sizing/limits.js";
 import {inOneRegion, type Layout} from "../sizing/management.js";
 import {fleetRttOf, rttMatrix, stretchedSentence} from "./latency.js";
 
-/** A way to manage the fleet, with its bill, what it can carry, and what is lost when a part of it fails. */
+/** A way to manage the fleet, with its bill, and what is lost when a part of it fails. */
 export interface LayoutOption extends LayoutInput, Numbers<LayoutFigures> {
   readonly id: Layout;
   readonly isCurrent: boolean;
-  readonly feasibility: Feasibility;
 }
 
 export const comparedLayouts = layouts.filter((layout): layout is Layout => layout !== "auto");
@@ -28,13 +23,12 @@ export function layoutsOf(input: ScenarioInput, catalog: Catalog): LayoutOption[
   return comparedLayouts.map((id) => layoutOption(layoutInput(id, current, input, catalog), current, catalog));
 }
 
-export function layoutOption(planned: LayoutInput, current: Plan, catalog: Catalog): LayoutOption {
+function layoutOption(planned: LayoutInput, current: Plan, catalog: Catalog): LayoutOption {
   const id = planned.plan.management.layout;
   return {
     id,
     isCurrent: planned.plan === current,
     ...planned,
-    feasibility: feasibilityOf(planned.plan, catalog),
     ...inNumbers(() => layoutFigures(planned.plan, catalog))
   };
 }
@@ -47,8 +41,6 @@ interface LayoutInput {
   readonly plan: Plan;
   /** Whether the regions are assumed, since the fleet has one. */
   readonly hypothetical: boolean;
-  /** Whether the number of management clusters is made up, since the layout would have one by itself. */
-  readonly assumed: boolean;
 }
 
 /**
@@ -59,21 +51,20 @@ interface LayoutInput {
  */
 export function layoutInput(layout: Layout, current: Plan, input: ScenarioInput, catalog: Catalog): LayoutInput {
   if (layout === current.management.layout) {
-    return {input: {...input, layout}, plan: current, hypothetical: false, assumed: false};
+    return {input: {...input, layout}, plan: current, hypothetical: false};
   }
   const free = {...input, layout: "auto", managementClusters: "auto"} as const;
   const followed = (input.layout ?? "auto") !== "auto" && plan(free, catalog);
-  if (followed && followed.management.layout === layout)
-    return {input: free, plan: followed, hypothetical: false, assumed: false};
+  if (followed && followed.management.layout === layout) return {input: free, plan: followed, hypothetical: false};
   const regions = input.regions ?? fields.regions.default;
   const hypothetical = !inOneRegion(layout) && regions.length === 1;
   const placed = {...input, layout, ...(hypothetical && {regions: equalRegions(regions, FEWEST)})};
   const changed = {...placed, ...managementClustersOf(layout, input)};
   const planned = plan(changed, catalog);
   const alone = layout === "multi" && planned.management.clusters === 1 && planned.scenario.clusters >= FEWEST;
-  if (!alone) return {input: changed, plan: planned, hypothetical, assumed: false};
+  if (!alone) return {input: changed, plan: planned, hypothetical};
   const several = {...changed, managementClusters: FEWEST};
-  return {input: several, plan: plan(several, catalog), hypothetical, assumed: true};
+  return {input: several, plan: plan(several, catalog), hypothetical};
 }
 
 function managementClustersOf(layout: Layout, {managementClusters = "auto"}: ScenarioInput): ScenarioInput {
@@ -108,87 +99,18 @@ export function layoutFigures(plan: PlanValues, catalog: Catalog) {
   };
 }
 
-type FeasibilityStatus = "ok" | "tight" | "over" | "infeasible";
-
-type ClassFeasibility = ReturnType<typeof ofClass>;
-
-/** Why a layout cannot be had or is advised against, beside its limits; `field` is what would change it. */
-interface Obstacle {
-  readonly code: string;
-  readonly class: LimitClass;
-  readonly status: "over" | "infeasible";
-  readonly message: string;
-  readonly field: FieldKey;
-}
-
-export interface Feasibility extends Readonly<Record<LimitClass, ClassFeasibility>> {
-  readonly feasible: boolean;
-  readonly obstacles: readonly Obstacle[];
-}
-
-export function feasibilityOf(plan: Plan, catalog: Catalog): Feasibility {
-  const obstacles = fromNotices(plan);
-  const [hard, advice, policy] = limitClasses.map((name) => ofClass(name, plan, obstacles, catalog));
-  if (!hard || !advice || !policy) throw new Error("limit classes are missing");
-  return {feasible: !isInfeasible(plan), hard, advice, policy, obstacles};
-}
-
-function ofClass(name: LimitClass, {limits: all, scenario}: Plan, obstacles: readonly Obstacle[], catalog: Catalog) {
-  const limits = all.filter((limit) => limit.class === name);
-  const own = obstacles.filter((obstacle) => obstacle.class === name);
-  const over = limits.filter(({status}) => status === "over");
-  const tight = limits.filter(({status}) => status === "tight");
-  const words = over.length
-    ? over.map((limit) => {
-        const remedy = remedyFor({...limit, needs: null}, scenario, catalog);
-        return say(catalog, "layout-over", {use: limitUsed(limit), remedy});
-      })
-    : tight.map((limit) => say(catalog, "layout-tight", {use: limitUsed(limit)}));
-  return {
-    status: statusOf(own, over.length > 0, tight.length > 0),
-    over: over.map(({id}) => id),
-    /** One sentence each, the worst first. */
-    words: [...own.map(({message}) => message), ...words]
-  };
-}
-
-function statusOf(obstacles: readonly Obstacle[], over: boolean, tight: boolean): FeasibilityStatus {
-  if (obstacles.some(({status}) => status === "infeasible")) return "infeasible";
-  if (over || obstacles.length) return "over";
-  return tight ? "tight" : "ok";
-}
-
-/**
- * Notices of the plan that are about the layout. Where clusters may be managed from is law or contract, not advice; limits of
- * an edition come from an unattributed guide and are advice.
- */
-const told: Readonly<Record<string, Pick<Obstacle, "class" | "status">>> = {
-  "sharding-capx": {class: "hard", status: "infeasible"},
-  residency: {class: "hard", status: "infeasible"},
-  "edition-limit": {class: "advice", status: "over"},
-  "edition-fleet-management": {class: "advice", status: "over"}
-};
-
-function fromNotices({notices}: Plan): Obstacle[] {
-  return notices.flatMap(({code, level, message, field = "layout"}) => {
-    const kind = told[code];
-    return kind && level === "warning" ? [{code, ...kind, message, field}] : [];
-  });
-}
+/** Warnings that speak against a layout: its edition of the platform does not manage such a fleet. */
+const againstLayout = ["edition-limit", "edition-fleet-management"];
 
 /** Why a plan cannot be built or is advised against, in a sentence; "" where it works. A cap of one's own is no reason. */
 export function faultOf(plan: Plan): string {
   const over = plan.limits.find((limit) => limit.status === "over" && limit.class !== "policy");
   const obstacle = plan.notices.find(({obstacle}) => obstacle)?.obstacle;
-  return obstacle ?? (over ? `${limitUsed(over)}.` : (fromNotices(plan)[0]?.message ?? ""));
+  const edition = plan.notices.find(({code, level}) => level === "warning" && againstLayout.includes(code));
+  return obstacle ?? (over ? `${limitUsed(over)}.` : (edition?.message ?? ""));
 }
 
-/** What layouts are compared by: USD a month, or vCPU where no price book is at hand. */
-function priceOf({plan: {cost, totals}}: {readonly plan: Pick<Plan, "cost" | "totals">}): number {
-  return cost?.month.plan ?? totals.vcpu.plan;
-}
-
-type Judged = Pick<LayoutOption, "plan" | "losses" | "feasibility" | "hypothetical">;
+type Judged = Pick<LayoutOption, "plan" | "losses">;
 
 /** Whether an option costs as much as another one or more, and loses as much or more with a management cluster and with a region. */
 export function isNoBetter(option: Judged, other: Judged): boolean {
@@ -198,9 +120,8 @@ export function isNoBetter(option: Judged, other: Judged): boolean {
 }
 
 function judge({plan, losses}: Judged, priced: boolean): number[] {
-  const {totals} = plan;
   return [
-    priceOf({plan: priced ? plan : {totals}}),
+    priced && plan.cost ? plan.cost.month.plan : plan.totals.vcpu.plan,
     worstLoss(losses, "management-cluster").clusterShare,
     worstLoss(losses, "region").clusterShare
   ];

@@ -3,7 +3,7 @@ import {answer} from "../../../src/lib/compare/answer.js";
 import {memo, recommendation} from "../../../src/lib/compare/memo.js";
 import {lossesOf} from "../../../src/lib/failure/losses.js";
 import {presentSentence} from "../../../src/lib/layout/compare.js";
-import {layoutsOf} from "../../../src/lib/layout/layouts.js";
+import {faultOf, layoutsOf} from "../../../src/lib/layout/layouts.js";
 import {inNumbers} from "../../../src/lib/model/value.js";
 import {costHeadline, headline, isInfeasible} from "../../../src/lib/plan/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -48,10 +48,10 @@ test("every answer that tells a plan says first that it cannot be built", () => 
   for (const said of answers) expect(said.startsWith(`This ${why} `), said).toBe(true);
 });
 
-test("what cannot be built is what the layouts page calls infeasible", () => {
+test("what cannot be built is what the layouts page rules out", () => {
   const options = layoutsOf(single, catalog);
   expect(options.map(({plan}) => isInfeasible(plan))).toEqual([true, true, true, false, false]);
-  expect(options.map(({feasibility}) => !feasibility.feasible)).toEqual(options.map(({plan}) => isInfeasible(plan)));
+  expect(options.map(({plan}) => faultOf(plan) !== "")).toEqual([true, true, true, false, false]);
 });
 
 test("what cannot be built is neither the cheapest of a comparison nor recommended", () => {
