@@ -88,9 +88,8 @@ export function fleetRttOf(plan: PlanValues, rtts: readonly RttValues[], catalog
 }
 
 /** The fleet layer stands in the first region. */
-function fleetTargets({management, scenario, tier}: PlanValues): [string, string][] {
-  const {layout, clusters} = management;
-  if (layerOf({scenario, layout, managementClusters: numberOf(clusters), tier: tier.id}) === "none") return [];
+function fleetTargets({management, scenario, bill}: PlanValues): [string, string][] {
+  if (layerOf({bill}) === "none") return [];
   const home = scenario.regions[0]?.name ?? "";
   return management.regions
     .filter(({name, managementClusters}) => name !== home && numberOf(managementClusters) > 0)

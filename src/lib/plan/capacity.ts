@@ -61,7 +61,7 @@ function limitsOn(scenario: Scenario, catalog: Catalog, rowsOf: (id: string) => 
   return inNumbers(() => {
     const context = contextOf(scenario, catalog);
     const fleetTier = tierOf(context).id;
-    const managed = manage(fleetTier, context);
+    const managed = manage(context);
     const uses = differentParts(managed, rowsOf).map((part) => {
       const rows = rowsOf(part.id);
       const demand = demandOf(part, ownNodes(context), context);

@@ -9,12 +9,12 @@ import {notice, say} from "../model/say.js";
 import {numberOf} from "../model/value.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
 import {optionText} from "../scenario/link.js";
+import type {SizedPart} from "../sizing/cluster-sizes.js";
 import {limitRowOf} from "../sizing/context.js";
 import {measuredIn, restsOn} from "../sizing/demand.js";
 import type {Sized} from "../sizing/figures.js";
 import {machineProviders} from "../sizing/limit-use.js";
 import {isFatal, type Limit, type LimitValues, limitUsed, plainUse} from "../sizing/limits.js";
-import type {SizedPart} from "../sizing/management-clusters.js";
 import {sizeIfAlike} from "../sizing/platform.js";
 import {quotasOver, quotasText} from "../sizing/quotas.js";
 import {formatMinutes, formatQuantity, formatShort, lowerFirst} from "../text/format.js";
@@ -24,11 +24,8 @@ import {versionNotices} from "./version-notices.js";
 
 type Unnoticed = Omit<PlanValues, "notices">;
 
-export function demandNotices(
-  plan: Unnoticed,
-  {sized, bills}: Pick<Sized, "sized" | "bills">,
-  catalog: Catalog
-): Notice[] {
+export function demandNotices(plan: Unnoticed, {sized, bills, context}: Sized): Notice[] {
+  const {catalog} = context;
   const found = [
     limitsOver(plan, catalog),
     flagsNeeded(plan, catalog),
@@ -38,7 +35,7 @@ export function demandNotices(
     providerPerCluster(plan, catalog),
     guideAboveDemand(plan, bills, catalog),
     extrapolated(plan, sized, catalog),
-    platformNotices(plan.scenario, sized, catalog),
+    plan.platform && platformNotices(sized, context),
     slowSync(plan, catalog),
     nodesTooSmall(plan, catalog),
     fullQueue(plan, sized, catalog),
@@ -140,8 +137,8 @@ function extrapolated({scenario}: Unnoticed, sized: readonly SizedPart[], catalo
   const most = Math.max(...sized.map(({part}) => numberOf(part.clusters)));
   const {value: known, source} = ruleRow(catalog, "measured-clusters");
   const notices = measuredConstants(catalog.constants).flatMap(([unit, rows]) => {
-    const largest = Math.max(...sized.map(({demand}) => measuredIn(unit, demand)));
-    const isUsed = (row: Constant) => sized.some(({demand}) => restsOn(row, demand, scenario));
+    const largest = Math.max(...sized.map(({demand}) => measuredIn(unit, demand())));
+    const isUsed = (row: Constant) => sized.some(({demand}) => restsOn(row, demand(), scenario));
     const beyond = rows.filter((row) => (row.measuredTo ?? Infinity) < largest && isUsed(row));
     const [first] = beyond;
     if (!first) return [];

@@ -7,7 +7,7 @@ import {upgradeMisfit, upgradeOf} from "../rollout/upgrade.js";
 import {fields} from "../scenario/fields.js";
 import {contextOf, type Part} from "../sizing/context.js";
 import type {Sized} from "../sizing/figures.js";
-import {editionRow} from "../sizing/guide.js";
+import {editionRow, isBeyondLarge} from "../sizing/guide.js";
 import {layerOf} from "../sizing/layers.js";
 import {hasResidencyElsewhere, inOneRegion} from "../sizing/management.js";
 import {tierName} from "../text/format.js";
@@ -24,7 +24,8 @@ interface Facts {
   readonly catalog: Catalog;
 }
 
-export function noticesOf(plan: Facts["plan"], made: Pick<Sized, "sized" | "bills">, catalog: Catalog): Notice[] {
+export function noticesOf(plan: Facts["plan"], made: Sized): Notice[] {
+  const {catalog} = made.context;
   const parts = made.sized.map(({part}) => ({
     id: part.id,
     region: part.region,
@@ -33,7 +34,7 @@ export function noticesOf(plan: Facts["plan"], made: Pick<Sized, "sized" | "bill
   }));
   const facts: Facts = {plan, managementClusters: numberOf(plan.management.clusters), parts, catalog};
   const asked = plan.scenario.basis === "demand" ? checks : [...ofTheGuide, ...checks];
-  return warningsFirst([...asked.flatMap((check) => check(facts) || []), ...demandNotices(plan, made, catalog)]);
+  return warningsFirst([...asked.flatMap((check) => check(facts) || []), ...demandNotices(plan, made)]);
 }
 
 export function warningsFirst(notices: readonly Notice[]): Notice[] {
@@ -133,10 +134,9 @@ function severalNotNeeded({plan: {scenario}, managementClusters, catalog}: Facts
 }
 
 function severalAsSet({plan: {management, scenario, tier}, managementClusters, catalog}: Facts) {
-  const upToLarge = tier.id !== "xl" && tier.id !== "extreme";
   const isSet =
     scenario.layout === "auto" && scenario.managementClusters !== "auto" && !hasResidencyElsewhere(scenario);
-  if (!isSet || !upToLarge || managementClusters < 2 || management.raised) return undefined;
+  if (!isSet || isBeyondLarge(tier.id) || managementClusters < 2 || management.raised) return undefined;
   return notice(catalog, "several-as-set", {managementClusters});
 }
 
@@ -179,10 +179,8 @@ function stretchedEtcd({plan: {scenario}, catalog}: Facts) {
   return scenario.rttMs > value && notice(catalog, "stretched-etcd", {ms: scenario.rttMs}, {source});
 }
 
-function hierarchicalAsRegional({plan: {management, scenario, tier}, managementClusters, catalog}: Facts) {
-  const {layout} = management;
-  const layer = layerOf({scenario, layout, managementClusters, tier: tier.id});
-  if (layout !== "hierarchical" || layer === "hierarchical") return undefined;
+function hierarchicalAsRegional({plan: {management, bill, tier}, managementClusters, catalog}: Facts) {
+  if (management.layout !== "hierarchical" || layerOf({bill}) === "hierarchical") return undefined;
   const id = `hierarchical-as-regional/${managementClusters < 2 ? "one" : "tier"}`;
   return notice(catalog, id, {tier: tierName(tier.id)});
 }

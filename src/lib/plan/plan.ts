@@ -9,7 +9,7 @@ import type {Range} from "../model/estimates.js";
 import {addLazy, inNumbers, lazy} from "../model/value.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario} from "../scenario/scenario.js";
-import {contextOf, type Part} from "../sizing/context.js";
+import type {Context, Part} from "../sizing/context.js";
 import type {Demand} from "../sizing/demand.js";
 import {figuresOf, largestPart} from "../sizing/figures.js";
 import {type Column, eachColumn, rungAt} from "../sizing/guide.js";
@@ -31,11 +31,12 @@ export function plan(scenario: ScenarioInput, catalog: Catalog): Plan {
 /** Unless the guide decides, an automatic number of management clusters rises until no limit is over that more mend. */
 export function planWith(input: ScenarioInput, catalog: Catalog): PlanValues {
   const scenario = completeScenario(input, catalog);
-  const {figures, sized, bills} = figuresOf(scenario, catalog);
+  const made = figuresOf(scenario, catalog);
+  const {figures, sized, context} = made;
   const {management} = figures;
-  const notices = lazy(() => noticesOf(plan, {sized, bills}, catalog));
+  const notices = lazy(() => noticesOf(plan, made));
   const plan: PlanValues = addLazy(figures, {
-    ladder: () => ladderOf(scenario, largestPart(sized)?.part, catalog),
+    ladder: () => ladderOf(largestPart(sized)?.part, context),
     quotas: () => quotasOf({scenario, regions: management.regions, managers: managersIn(figures)}, catalog),
     notices
   });
@@ -59,8 +60,7 @@ function addCost(plan: PlanValues, notices: () => PlanValues["notices"], catalog
   });
 }
 
-function ladderOf(scenario: Scenario, largest: Part | undefined, catalog: Catalog): PlanValues["ladder"] {
-  const {input} = contextOf(scenario, catalog);
+function ladderOf(largest: Part | undefined, {input, catalog}: Context): PlanValues["ladder"] {
   const fleet = rungAt(input("clusters"), input("machines"), catalog);
   return {
     fleet,

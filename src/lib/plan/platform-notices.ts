@@ -4,16 +4,14 @@ import type {Notice} from "../model/bill.js";
 import {ruleRow} from "../model/rows.js";
 import {notice} from "../model/say.js";
 import {numberOf} from "../model/value.js";
-import type {Scenario} from "../scenario/fields.js";
-import {type Context, contextOf} from "../sizing/context.js";
-import type {SizedPart} from "../sizing/management-clusters.js";
+import type {SizedPart} from "../sizing/cluster-sizes.js";
+import type {Context} from "../sizing/context.js";
 import {objectsPerCluster, platformOf} from "../sizing/platform.js";
 import {formatQuantity} from "../text/format.js";
 
 /** Where the largest management cluster is beyond what is known of the platform, or of one of its components. */
-export function platformNotices(scenario: Scenario, sized: readonly SizedPart[], catalog: Catalog): Notice[] {
-  if (scenario.basis === "guide") return [];
-  const context = contextOf(scenario, catalog);
+export function platformNotices(sized: readonly SizedPart[], context: Context): Notice[] {
+  const {catalog} = context;
   const {row, components} = platformOf(context);
   const most = (key: "clusters" | "machines") => Math.max(...sized.map(({part}) => numberOf(part[key])));
   const [clusters, machines] = [most("clusters"), most("machines")];

@@ -5,7 +5,7 @@ import {BILL, type SizedRow, sizedRow} from "../model/bill.js";
 import type {Range} from "../model/estimates.js";
 import {formula} from "../model/formula.js";
 import {once} from "../model/once.js";
-import {product} from "../model/sums.js";
+import {ceilingOfRatio, product} from "../model/sums.js";
 import {choose, figure, fromTable, type NumberColumn, numberOf, shownNumber, type Value} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
 import type {Context, PartLoad} from "./context.js";
@@ -41,7 +41,7 @@ export const tierOf = once(({catalog, input}: Context): FleetTier => {
   };
 });
 
-export function tierFor(clusters: number, machines: number, catalog: Catalog): Tier {
+function tierFor(clusters: number, machines: number, catalog: Catalog): Tier {
   return larger(tierByClusters(clusters, catalog), tierByMachines(machines, catalog));
 }
 
@@ -85,6 +85,28 @@ function larger(a: Tier, b: Tier): Tier {
   return a.rank >= b.rank ? a : b;
 }
 
+export interface Advice {
+  /** Whether there is a global layer above the management clusters. */
+  readonly isHierarchical: boolean;
+  /** Management clusters by the clusters and by the machines of the fleet. */
+  readonly counts: readonly [Value, Value];
+}
+
+/** Up to the large tier the guide has one management cluster. Source: S001, XL and Extreme diagrams. */
+export function guideAdvice(context: Context): Advice | undefined {
+  const {id} = tierOf(context);
+  if (!isBeyondLarge(id)) return undefined;
+  const by = (load: "clusters" | "machines", most: string) =>
+    figure(`Management clusters by ${load}`, "clusters", ceilingOfRatio, context.input(load), context.rule(most));
+  const counts = [
+    by("clusters", `${id}-clusters-per-management-cluster`),
+    by("machines", "xl-machines-per-management-cluster")
+  ] as const;
+  return {isHierarchical: id === "extreme", counts};
+}
+
+export const isBeyondLarge = (tier: TierId): tier is "xl" | "extreme" => tier === "xl" || tier === "extreme";
+
 const EDITIONS = "guide/editions.csv";
 
 /** Which of the guide's tables sizes a management cluster, and where in it the cluster lies. */
@@ -103,7 +125,7 @@ export function tableFor({clusters, machines}: PartLoad, fleetTier: TierId, {cat
   const isBelow = (some: number, leastClusters: number, all: number, leastMachines: number) =>
     some < leastClusters && all < leastMachines;
   const small = choose(isBelow, clusters, fromClusters, machines, fromMachines);
-  if (tier.id !== "xl" && tier.id !== "extreme" && (small || (fleetTier !== "xl" && fleetTier !== "extreme")))
+  if (!isBeyondLarge(tier.id) && (small || !isBeyondLarge(fleetTier)))
     return {tier: tier.id, position: positionIn(tier, clusters, machines)};
   const by = (name: "clusters" | "machines", load: Value, from: Value) =>
     figure(`Position in the XL rows by ${name}`, "", position, load, from, rule(`xl-${name}-per-management-cluster`));

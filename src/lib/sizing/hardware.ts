@@ -90,11 +90,11 @@ export function askedRows(
 }
 
 /**
- * The guide's rows with what demand asks of them, the load spread over the nodes that the guide has at least. A role that
+ * The guide's rows, larger where demand asks more of them, the load spread over the nodes that the guide has at least. A role that
  * also hosts another's work carries both: the control plane etcd up to medium, the observability nodes the controllers
  * in small, the platform nodes in XL.
  */
-export function demandOnRows(rows: readonly SizedRow[], demand: DemandValues, context: Context): SizedRow[] {
+export function largerRows(rows: readonly SizedRow[], demand: DemandValues, context: Context): SizedRow[] {
   const {rule} = context;
   const largest = {vcpu: rule("node-vcpu-cap"), memoryGiB: rule("node-memory-cap")};
   const dedicated = rows.some(({role}) => role === "controllers");
@@ -104,12 +104,13 @@ export function demandOnRows(rows: readonly SizedRow[], demand: DemandValues, co
   const beside = hasWorkers ? undefined : requestsBeside(demand, context);
   const runsControllers = ({role}: SizedRow) =>
     role === "controllers" || (!dedicated && role !== "control-plane" && role !== "etcd");
-  return rows.map((row) => {
+  const asked = (row: SizedRow) => {
     const site = {row, demand, context, beside, largest, shared: row.nodes.low};
     const own = sizesAt(site, row.nodes, !dedicated);
-    if (hasServers && row.role === "control-plane") return sizedByDemand(row, asMakerSays(own, site, platform, null));
-    return sizedByDemand(row, hasWorkers && runsControllers(row) ? makersWorkers(own, site, platform) : own);
-  });
+    if (hasServers && row.role === "control-plane") return asMakerSays(own, site, platform, null);
+    return hasWorkers && runsControllers(row) ? makersWorkers(own, site, platform) : own;
+  };
+  return rows.map((row) => largerRow(row, sizedByDemand(row, asked(row))));
 }
 
 function sizesAt(site: Site, guideNodes: Term, observabilityRunsControllers: boolean): Sizes {

@@ -1,63 +1,45 @@
-import type {Role, TierId} from "../catalog/vocabulary.js";
+import type {Role} from "../catalog/vocabulary.js";
 import {apportion} from "../model/apportion.js";
 import {BILL, type BillLineValues, sizedRow, totalled} from "../model/bill.js";
 import {fixedRange} from "../model/estimates.js";
 import {formula, type Rule} from "../model/formula.js";
 import {rowById} from "../model/rows.js";
 import {smallest} from "../model/sums.js";
-import {
-  choose,
-  figure,
-  fromScenario,
-  fromTable,
-  type Numbers,
-  numberOf,
-  rangeOf,
-  type Term,
-  type Value
-} from "../model/value.js";
-import type {Scenario} from "../scenario/fields.js";
+import {choose, figure, fromScenario, fromTable, numberOf, rangeOf, type Term, type Value} from "../model/value.js";
 import {GLOBAL} from "../scenario/parse.js";
 import type {Context, Part} from "./context.js";
 import type {FleetDemand} from "./demand.js";
 import {samplesPerSecond, writesFor} from "./disk-writes.js";
-import {columns, eachColumn, interpolated, positionIn, sizer, tierNamed} from "./guide.js";
-import type {Management, Placement} from "./management.js";
-import {machinesFilled, machinesFor, roundedUp} from "./node-sizes.js";
+import {columns, eachColumn, interpolated, isBeyondLarge, positionIn, sizer, tierNamed, tierOf} from "./guide.js";
+import type {Placement} from "./management.js";
+import {machinesFilled, machinesFor, roundedUp, smallestNodes} from "./node-sizes.js";
 import {type Amount, amountOf, amountUnits, amountWords} from "./platform.js";
 
-export type Layer = "none" | "fleet" | "hierarchical";
-
-interface LayerSetting {
-  readonly scenario: Pick<Scenario, "basis" | "fleetController">;
-  readonly layout: Numbers<Management>["layout"];
-  readonly managementClusters: number;
-  readonly tier: TierId;
+export interface Fleet {
+  readonly management: Placement;
+  readonly parts: readonly Part[];
+  readonly demand: () => FleetDemand;
 }
 
-/** By demand there is only what is asked for; the guide has a fleet controller wherever there are several clusters. */
-export function layerOf({scenario, layout, managementClusters, tier}: LayerSetting): Layer {
-  if (managementClusters < 2 || layout === "single" || layout === "sharded") return "none";
-  if (scenario.basis !== "demand") return layout === "hierarchical" && isLarge(tier) ? "hierarchical" : "fleet";
-  if (layout === "hierarchical") return "hierarchical";
-  return scenario.fleetController ? "fleet" : "none";
+/** What stands above the management clusters of a bill. */
+export function layerOf({bill}: {readonly bill: readonly {readonly role: Role}[]}): "none" | "fleet" | "hierarchical" {
+  const has = (wanted: Role) => bill.some(({role}) => role === wanted);
+  return has("federation-controller") ? "hierarchical" : has("fleet-control-plane") ? "fleet" : "none";
 }
 
-/** Xl and extreme, where the guide adds federated observability. */
-function isLarge(tier: TierId): boolean {
-  return tier === "xl" || tier === "extreme";
-}
+const isAlone = ({clusters}: Placement) => choose((count) => count < 2, clusters);
 
-/** Source: S001, Fleet Controller, Federated Observability and Extreme tables. */
-export function layerLines(tier: TierId, management: Placement, parts: readonly Part[], context: Context) {
+/**
+ * A fleet controller wherever there are several management clusters, and beyond the large tier federated observability.
+ * Source: S001, Fleet Controller, Federated Observability and Extreme tables.
+ */
+export function guideLayers({management, parts}: Fleet, context: Context): BillLineValues[] {
+  if (isAlone(management)) return [];
   const {catalog, input} = context;
-  const {layout, clusters} = management;
-  const scenario = {basis: "guide", fleetController: false} as const;
-  const layer = choose((managementClusters) => layerOf({scenario, layout, managementClusters, tier}), clusters);
-  if (layer === "none") return [];
+  const isFederated = isBeyondLarge(tierOf(context).id);
   const position = positionIn(tierNamed("xl", catalog), input("clusters"), input("machines"));
   const line = lineMaker(position, context);
-  if (layer === "hierarchical") {
+  if (isFederated && management.layout === "hierarchical") {
     const hubs = hubsOf(management, context);
     return [
       line("extreme/federation-controller", {id: "federation-controller", region: GLOBAL}),
@@ -70,7 +52,7 @@ export function layerLines(tier: TierId, management: Placement, parts: readonly 
     line("fleet/control-plane", {id: "fleet-control-plane", region: GLOBAL}),
     line("fleet/workers", {id: "fleet-workers", region: GLOBAL})
   ];
-  if (!isLarge(tier)) return controller;
+  if (!isFederated) return controller;
   return [
     ...controller,
     ...parts.flatMap(({id, region}) => [
@@ -190,32 +172,25 @@ interface Unit {
  * By demand there are nodes for the fleet's own controllers. Under a global layer each hub has a Thanos of its own,
  * where metrics are collected; the Prometheus of a management cluster stands on its platform workers.
  */
-export function askedLayers(
-  layer: "fleet" | "hierarchical",
-  management: Management,
-  fleet: FleetDemand,
-  context: Context
-): BillLineValues[] {
+export function askedLayers({management, demand}: Fleet, context: Context): BillLineValues[] {
   const {rule, scenario} = context;
-  const smallest = {
-    vcpu: rule("node-vcpu-floor"),
-    memoryGiB: rule("node-memory-floor"),
-    storageGB: rule("node-storage-floor")
-  };
-  const control = {nodes: rule("control-plane-nodes"), ...smallest};
-  const isGlobal = layer === "hierarchical";
+  const isGlobal = management.layout === "hierarchical";
+  if (!(isGlobal || scenario.fleetController) || isAlone(management)) return [];
+  const workers = smallestNodes(context);
+  const control = {...workers, nodes: rule("control-plane-nodes")};
   return [
     isGlobal
       ? globalLine("federation-controller", "Federation controller", control)
       : globalLine("fleet-control-plane", "Fleet control plane", control),
-    globalLine("fleet-workers", "Fleet workers", {nodes: rule("controller-nodes"), ...smallest}),
-    ...(isGlobal && scenario.centraliseMetrics ? hubLines(management, fleet, context) : [])
+    globalLine("fleet-workers", "Fleet workers", workers),
+    ...(isGlobal && scenario.centraliseMetrics ? hubLines(management, demand(), context) : [])
   ];
 }
 
 /** Thanos and its object storage, for the metrics of all clusters in one place: by series, samples and retention. */
-export function storedMetrics(fleet: FleetDemand, context: Context): BillLineValues[] {
-  const {rule} = context;
+export function storedMetrics({demand}: Fleet, context: Context): BillLineValues[] {
+  if (!context.scenario.centraliseMetrics) return [];
+  const [{rule}, fleet] = [context, demand()];
   const one = fromScenario("centraliseMetrics", "One for all", "instances", 1);
   const pairs = thanosInstances(fleet, context);
   const samples = figure("Samples of all Prometheus", "samples/s")`
@@ -285,7 +260,7 @@ function none(unit: string): Value {
   return fromScenario("layout", "None of its own", unit, 0);
 }
 
-function hubLines(management: Management, {series}: FleetDemand, context: Context): BillLineValues[] {
+function hubLines(management: Placement, {series}: FleetDemand, context: Context): BillLineValues[] {
   const hubs = hubsOf(management, context);
   const unit = {...thanosSize(series, context, [hubs]), storageGB: context.rule("node-storage-floor")};
   const named = {role: "regional-observability", component: "Regional observability"} as const;

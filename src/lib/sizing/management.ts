@@ -8,6 +8,7 @@ import type {ClusterClass} from "../scenario/field-kinds.js";
 import {fields, type layouts, type Scenario} from "../scenario/fields.js";
 import {sumOfClasses} from "../scenario/parse.js";
 import type {Context, Part, PartLoad} from "./context.js";
+import type {Advice} from "./guide.js";
 
 export type Layout = Exclude<(typeof layouts)[number], "auto">;
 
@@ -39,29 +40,18 @@ interface ManagedRegion extends RegionLoad {
   readonly managedFrom: string;
 }
 
-/**
- * The layout that a scenario's choice and its tier lead to. By demand there are several management clusters only where
- * limits ask for them, or where a region other than the first keeps its clusters: one for all cannot be built then.
- */
-function layoutOf(scenario: Scenario, tier: TierId): Layout {
-  const {layout, regions, managementClusters, basis} = scenario;
-  if (layout !== "auto") return layout;
-  const isKept = hasResidencyElsewhere(scenario);
-  const isOne = managementClusters === "auto" || managementClusters === 1;
-  if (basis === "demand" && isOne && !isKept) return "single";
-  if (tier === "extreme" && basis !== "demand") return "hierarchical";
-  const several = regions.length > 1 ? "regional" : "multi";
-  if (tier === "xl" || isKept) return several;
-  return managementClusters !== "auto" && managementClusters > 1 ? several : "single";
+/** Unless advised, there are several only where they are set or raised, or a region other than the first keeps its clusters. */
+function layoutOf(scenario: Scenario, count: Scenario["managementClusters"], advice: Advice | undefined): Layout {
+  if (scenario.layout !== "auto") return scenario.layout;
+  if (advice?.isHierarchical) return "hierarchical";
+  const areSeveral = advice || hasResidencyElsewhere(scenario) || (count !== "auto" && count > 1);
+  if (!areSeveral) return "single";
+  return scenario.regions.length > 1 ? "regional" : "multi";
 }
 
 /** Whether clusters must be managed from inside a region other than the first, from which one for all would manage them. */
 export function hasResidencyElsewhere({residency, regions}: Pick<Scenario, "residency" | "regions">): boolean {
   return residency.some((region) => region !== regions[0]?.name);
-}
-
-export function isNumberByDemand({basis, managementClusters}: Pick<Scenario, "basis" | "managementClusters">): boolean {
-  return basis === "demand" && managementClusters === "auto";
 }
 
 export function inOneRegion(layout: Layout): boolean {
@@ -78,11 +68,11 @@ export function raisedTo(count: number): Rule {
   };
 }
 
-/** Source: S001, XL and Extreme diagrams. `raise` is the number of management clusters where limits ask for more. */
-export function manage(tier: TierId, context: Context, raise?: number): Placement {
+/** `raise` is the number of management clusters where limits ask for more. */
+export function manage(context: Context, advice?: Advice, raise?: number): Placement {
   const {scenario} = context;
-  const layout = layoutOf(raise === undefined ? scenario : {...scenario, managementClusters: raise}, tier);
-  const wanted = countManagementClusters(layout, tier, context);
+  const layout = layoutOf(scenario, raise ?? scenario.managementClusters, advice);
+  const wanted = countManagementClusters(layout, advice, context);
   const clusters =
     raise === undefined
       ? wanted
@@ -96,28 +86,25 @@ export function manage(tier: TierId, context: Context, raise?: number): Placemen
   };
 }
 
-function countManagementClusters(layout: Layout, tier: TierId, context: Context): Value {
+function countManagementClusters(layout: Layout, advice: Advice | undefined, context: Context): Value {
   const {input} = context;
   if (layout === "single" || layout === "sharded")
     return fromScenario("layout", `One management cluster, as layout ${layout} says`, "clusters", 1);
-  const wanted = wantedManagementClusters(tier, context);
+  const wanted = wantedManagementClusters(advice, context);
   if (always((count, clusters) => count <= clusters, wanted, input("clusters"))) return wanted;
   return figure("Management clusters, never more than workload clusters", "clusters")`
     min(${wanted}, ${input("clusters")})`;
 }
 
-function wantedManagementClusters(tier: TierId, {scenario, rule, input}: Context): Value {
-  const {managementClusters, regions, basis} = scenario;
+function wantedManagementClusters(
+  advice: Advice | undefined,
+  {scenario: {managementClusters, regions}}: Context
+): Value {
   if (managementClusters !== "auto")
     return fromScenario("managementClusters", "Management clusters, as set", "clusters", managementClusters);
   const places = fromScenario("regions", "Number of regions", "regions", regions.length);
-  if (basis === "demand" || (tier !== "xl" && tier !== "extreme"))
-    return figure("Management clusters", "clusters")`{regions}${places}`;
-  const by = (load: "clusters" | "machines", capacity: Value) =>
-    figure(`Management clusters by ${load}`, "clusters", ceilingOfRatio, input(load), capacity);
-  return figure("Management clusters", "clusters")`
-    max(${places}, ${by("clusters", rule(`${tier}-clusters-per-management-cluster`))},
-    ${by("machines", rule("xl-machines-per-management-cluster"))})`;
+  const wanted = figure("Management clusters", "clusters");
+  return advice ? wanted`max(${places}, ${advice.counts[0]}, ${advice.counts[1]})` : wanted`{regions}${places}`;
 }
 
 /** Every region with its part of the fleet, and all management clusters in the first one. */

@@ -1,0 +1,259 @@
+import type {ComponentRow} from "../catalog/platform-schemas.js";
+import {
+  type componentTopics,
+  type Manager,
+  operatorNames,
+  type PlatformId,
+  type platformGroups,
+  type Role
+} from "../catalog/vocabulary.js";
+import type {SizedRow} from "../model/bill.js";
+import type {Estimate, Range} from "../model/estimates.js";
+import {estimateIn} from "../model/rows.js";
+import {differenceOf, largest, product, sumValues} from "../model/sums.js";
+import {
+  addLazy,
+  estimateOf,
+  figure,
+  fromScenario,
+  fromTable,
+  placedAt,
+  rangeOf,
+  type Term,
+  type Value
+} from "../model/value.js";
+import type {SizedPart} from "./cluster-sizes.js";
+import type {Context} from "./context.js";
+import type {DemandValues} from "./demand.js";
+import {isSizedByMaker, makerSizes, makersUse, measuredUse} from "./hardware.js";
+import {controllersAt, metricsAt} from "./limit-use.js";
+import {monitoringRequests} from "./node-sizes.js";
+import {
+  type Amount,
+  type AmountKey,
+  amountOf,
+  amountUnits,
+  amountWords,
+  type Component,
+  objectsPerCluster,
+  PLATFORMS,
+  type Platform,
+  platformOf,
+  requestOf,
+  requestRange
+} from "./platform.js";
+
+/** What asks for the nodes of the management clusters, all together: requests or use, in cores and GiB. */
+interface PlatformPart extends Readonly<Record<AmountKey, Range<Value>>> {
+  readonly id: string;
+  readonly name: string;
+  readonly group: (typeof platformGroups)[number];
+  /** What a component is for; null for what is none. */
+  readonly topic: (typeof componentTopics)[number] | null;
+  /** The row of the bill whose nodes carry it; null where each has its part. */
+  readonly role: Role | null;
+  readonly source: string;
+}
+
+/** What runs on the management clusters. */
+export interface PlannedPlatform {
+  /** Never auto. */
+  readonly id: PlatformId;
+  readonly name: string;
+  /** What the maker asks for at least, for one management cluster. */
+  readonly minimum: (Amount & {readonly source: string}) | null;
+  /** Their sum lies below the nodes; the rest is headroom. */
+  readonly parts: readonly PlatformPart[];
+  /** How long Argo CD takes to sync all its applications, with its own client limit and with one of 200; null without it. */
+  readonly syncMinutes: {readonly byDefault: Estimate<Value>; readonly tuned: Estimate<Value>} | null;
+}
+
+/** A management cluster as it is sized. */
+interface Site {
+  readonly part: {readonly id: string};
+  readonly demand: DemandValues;
+  readonly rows: readonly Pick<SizedRow, "role" | "hostsEtcd" | "nodes">[];
+}
+
+export function plannedPlatform(sized: readonly SizedPart[], context: Context): PlannedPlatform {
+  const sites = sized.map(({part, demand, rows}) => ({part, demand: demand(), rows: rows()}));
+  const platform = platformOf(context);
+  return addLazy(
+    {},
+    {
+      id: () => platform.row.id,
+      name: () => platform.row.label,
+      minimum: () => minimumOf(platform, sites, context),
+      parts: () => inAll(sites.map((site) => ({id: site.part.id, parts: partsOn(site, platform, context)}))),
+      syncMinutes: () => syncOf(platform, sites, context)
+    }
+  );
+}
+
+/** Of the management cluster with most applications. */
+function syncOf({components}: Platform, sites: readonly Site[], context: Context): PlannedPlatform["syncMinutes"] {
+  const each = components.some(({row}) => row.id === "argo-cd") ? objectsPerCluster("argo-cd", context) : null;
+  if (!each) return null;
+  const clusters = figure(
+    "Clusters of a management cluster",
+    "clusters",
+    largest,
+    ...sites.map(({demand}) => demand.clusters)
+  );
+  const minutes = (id: string) =>
+    estimateOf(figure("Time to sync all applications", "min")`
+      {seconds each}${estimateIn("rollout/constants.csv", context.catalog.rolloutConstants, id)}
+      × {applications of a cluster}${each} × {clusters}${clusters} / 60`);
+  return {byDefault: minutes("argo-sync"), tuned: minutes("argo-sync-tuned")};
+}
+
+/** What the maker asks for at least: always, or for as many clusters and machines as the largest management cluster has. */
+function minimumOf({row}: Platform, sites: readonly Site[], context: Context): PlannedPlatform["minimum"] {
+  const {source} = row;
+  if (row.vcpu !== null) return {...amountOf((key) => fromTable(PLATFORMS, row, key)), source};
+  if (row.sizedBy !== "sizes") return null;
+  const most = (key: "clusters" | "machines") =>
+    figure(`Most ${key} of a management cluster`, key, largest, ...sites.map(({demand}) => demand[key]));
+  const {nodes, ...size} = makerSizes(row.id, {clusters: most("clusters"), machines: most("machines")}, context);
+  return {...onAll(row.label, nodes, size), source};
+}
+
+function inAll(each: readonly {readonly id: string; readonly parts: readonly PlatformPart[]}[]) {
+  const [first, ...others] = each;
+  if (!first || !others.length) return first?.parts ?? [];
+  return first.parts.map((part, index) => {
+    const total = (key: AmountKey) => {
+      const terms = each.map(({id, parts}) => placedAt(id, (parts[index] as PlatformPart)[key]));
+      return sumValues(`${amountWords[key]} of ${part.name} in all`, amountUnits[key], terms);
+    };
+    return {...part, ...amountOf(total)};
+  });
+}
+
+const managerNames: Readonly<Record<Manager, string>> = {
+  core: "Core manager",
+  kcp: "Control plane manager",
+  cabpk: "Bootstrap manager",
+  infrastructure: "Infrastructure manager"
+};
+
+interface Scene extends Site {
+  readonly platform: Platform;
+  readonly context: Context;
+}
+
+function partsOn(site: Site, platform: Platform, context: Context): PlatformPart[] {
+  const scene = {...site, platform, context};
+  const own = [...serverParts(scene), ...clusterApiParts(scene)];
+  const {demand, rows} = site;
+  const role = workersIn(rows);
+  return [
+    ...own,
+    ...makersPart(own, scene),
+    ...platform.components.map((one) =>
+      part({...named(one.row), group: "platform", role}, requestRange(one, demand, context))
+    ),
+    ...platform.onNodes.map((one) => part({...named(one.row), group: "node", role: null}, onNodes(one, scene)))
+  ];
+}
+
+/** The row whose nodes carry the controllers: the control plane's where there are no others. */
+const workersIn = (rows: Site["rows"]) => controllersAt(rows)?.row.role ?? "control-plane";
+
+function serverParts(scene: Scene): PlatformPart[] {
+  const group = "control-plane";
+  const etcdRole = scene.rows.find(({hostsEtcd}) => hostsEtcd)?.role ?? null;
+  const scheduler = {id: "scheduler", name: "Controller manager and scheduler", group, role: group} as const;
+  return [
+    part({id: "api-server", name: "API server", group, role: group}, apiServers(scene)),
+    part({id: "etcd", name: "etcd", group, role: etcdRole}, etcdMembers(scene)),
+    part(scheduler, otherServers(scene))
+  ];
+}
+
+/** Cluster API's managers and their metrics; a platform that was measured has its own in what it uses. */
+function clusterApiParts({demand, rows, platform, context}: Scene): PlatformPart[] {
+  const role = workersIn(rows);
+  const running = [
+    ...demand.controllers.map((one) => ({...one, name: managerNames[one.id]})),
+    ...demand.operators.map((one) => ({...one, name: operatorNames[one.id]}))
+  ];
+  const managers = running.map(({id, name, cores: vcpu, memoryGiB}) =>
+    part({id, name, group: "cluster-api", role}, {vcpu, memoryGiB})
+  );
+  if (platform.row.sizedBy === "use") return managers;
+  const monitoring = {group: "monitoring", role: metricsAt(rows)} as const;
+  const metrics = {id: "prometheus", name: "Prometheus and kube-state-metrics", ...monitoring};
+  return [...managers, part(metrics, monitoringRequests(platform, demand, context))];
+}
+
+const named = ({id, label: name, topic, source}: ComponentRow) => ({id, name, topic, source});
+
+/** What a part is, but for what it asks for. */
+type What = Pick<PlatformPart, "id" | "name" | "group" | "role"> & Partial<Pick<PlatformPart, "topic" | "source">>;
+
+function part({id, name, group, topic = null, role, source = "headroom"}: What, amount: Amount<Term>): PlatformPart {
+  return {id, name, group, topic, role, ...amountOf((key) => rangeOf(amount[key])), source};
+}
+
+function nodesOf(rows: Site["rows"]): Range<Value> {
+  const each = rows.map(({nodes}) => nodes);
+  return sumValues("Nodes", "nodes", each);
+}
+
+function apiServers({demand, rows, context}: Scene): Amount<Term> {
+  const {rule} = context;
+  const servers = nodesOf(rows.filter(isServer));
+  const requests = figure("CPU that all API servers ask for", "cores", product, servers, rule("api-server-request"));
+  return {
+    vcpu: figure("CPU of all API servers", "cores", largest, requests, demand.apiServerCores),
+    memoryGiB: figure("Memory of all API servers", "GiB")`
+      ({replicas}${servers} × {each}${demand.apiServerMemoryGB}) GB in GiB`
+  };
+}
+
+const isServer = ({role}: Site["rows"][number]) => role === "control-plane";
+
+/** What each of some nodes takes, in all. */
+function onAll<Nodes extends Term, Each extends Term>(name: string, nodes: Nodes, each: Amount<Each>) {
+  return amountOf((key) => figure(`${amountWords[key]} of ${name}`, amountUnits[key], product, nodes, each[key]));
+}
+
+function etcdMembers({demand, rows, context}: Scene): Amount<Term> {
+  const each: Amount<Term> = {vcpu: context.rule("etcd-request"), memoryGiB: demand.etcdMemoryGiB};
+  const members = rows.filter(({hostsEtcd}) => hostsEtcd);
+  return onAll("all etcd members", nodesOf(members), each);
+}
+
+/** Controller manager and scheduler, whose memory nobody asks for. */
+function otherServers({rows, context}: Scene): Amount<Term> {
+  const each = {
+    vcpu: context.rule("control-plane-request"),
+    memoryGiB: fromScenario("platform", "Memory that they ask for", "GiB", 0)
+  };
+  return onAll("controller managers and schedulers", nodesOf(rows.filter(isServer)), each);
+}
+
+function onNodes(one: Component, {demand, rows, context}: Scene): Amount<Term> {
+  const own = rows.filter(({role}) => role !== "hosted-control-planes");
+  return onAll(`${one.row.label} on all nodes`, nodesOf(own), requestOf(one, demand, context));
+}
+
+/** What the maker's figure, or the measured use, leaves beside the parts on the same nodes, which it contains. */
+function makersPart(others: readonly PlatformPart[], {demand, platform, context}: Scene): PlatformPart[] {
+  const {row} = platform;
+  if (row.sizedBy !== "sizes" && row.sizedBy !== "use") return [];
+  const isMeasured = row.sizedBy === "use";
+  const role = isMeasured || isSizedByMaker(platform, "control-plane", context) ? "control-plane" : "platform";
+  const isInside = ({group}: PlatformPart) => (group === "control-plane") === (role === "control-plane");
+  const all = isMeasured ? measuredUse(row.id, demand, context) : makersUse(row.id, demand, context);
+  const inside = others.filter(isInside);
+  const left = amountOf((key) => {
+    const [label, unit] = [`${amountWords[key]} of ${row.label}`, amountUnits[key]];
+    const values = inside.map((one) => one[key].plan);
+    const known = sumValues(`${label}: what is known of it`, unit, values);
+    return figure(label, unit, differenceOf, all[key], known);
+  });
+  const {id, label: name, source} = row;
+  return [part({id, name, group: "platform", topic: null, role, source}, left)];
+}
