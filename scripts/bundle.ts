@@ -117,7 +117,7 @@ const compiledTables: Plugin = {
  */
 export async function compileCommand(folder: string, {minify = false} = {}): Promise<string[]> {
   const {metafile, outputFiles} = await build({
-    entryPoints: ["src/cli.ts", "src/sweep-worker.ts"],
+    entryPoints: {cli: "src/cli.ts", "sweep-worker": "src/system/sweep-worker.ts"},
     outdir: folder,
     bundle: true,
     splitting: true,

@@ -1,6 +1,5 @@
 import {resolve} from "node:path";
 import {configTables, library, priceBook, verifyTables} from "./data/tables.js";
-import {fileFailure} from "./file-failure.js";
 import {parseArguments} from "./lib/cli/arguments.js";
 import {exitCode} from "./lib/cli/exit-codes.js";
 import type {Files, Stream} from "./lib/cli/files.js";
@@ -8,13 +7,14 @@ import {helpText} from "./lib/cli/help.js";
 import {run} from "./lib/cli/run.js";
 import type {ConfigFile} from "./lib/config/config-file.js";
 import {messageOf, withoutControl} from "./lib/text/parse.js";
-import {parallelLines} from "./parallel-lines.js";
-import {INPUT, readFile, readTableFile} from "./read-file.js";
-import {readFolder} from "./read-folder.js";
-import {writeFiles} from "./write-files.js";
-import {writeLines} from "./write-lines.js";
-import {OutputError, writeOutput} from "./write-output.js";
-import {parquetBeside} from "./write-parquet.js";
+import {fileFailure} from "./system/file-failure.js";
+import {parallelLines} from "./system/parallel-lines.js";
+import {INPUT, readFile, readTableFile} from "./system/read-file.js";
+import {readFolder} from "./system/read-folder.js";
+import {writeFiles} from "./system/write-files.js";
+import {writeLines} from "./system/write-lines.js";
+import {OutputError, writeOutput} from "./system/write-output.js";
+import {parquetBeside} from "./system/write-parquet.js";
 
 /**
  * Reads the arguments, runs the command and exits by the table of exit-codes.ts: with the answer on standard output, with
@@ -36,7 +36,7 @@ async function main(args: readonly string[]): Promise<void> {
     tables: () => configTables(tables),
     folder: (directory) => readFolder(fromHere(directory)),
     write: writeOut,
-    serve: async (place) => (await import("./serve-site.js")).serveSite(place),
+    serve: async (place) => (await import("./system/serve-site.js")).serveSite(place),
     lines: parallelLines,
     today: new Date().toISOString().slice(0, 10),
     say: (sentence) => process.stderr.write(`headroom: ${sentence}\n`)

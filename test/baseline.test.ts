@@ -9,7 +9,7 @@ import {planText} from "../src/lib/export/terminal.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {presets} from "../src/lib/scenario/scenario.js";
 import {messageOf} from "../src/lib/text/parse.js";
-import {readFile} from "../src/read-file.js";
+import {readFile} from "../src/system/read-file.js";
 import {answers} from "./answers.js";
 import {cliFiles} from "./cli-files.js";
 import {filtered} from "./filters.js";

@@ -16,7 +16,7 @@ import type {ConfigFile} from "../../src/lib/config/config-file.js";
 import {variable} from "../../src/lib/config/context.js";
 import {tunedManagers} from "../../src/lib/config/controllers/settings.js";
 import {filesFor} from "../../src/lib/config/files.js";
-import {writeFiles} from "../../src/write-files.js";
+import {writeFiles} from "../../src/system/write-files.js";
 import {fleetContextFor} from "../fleet-context.js";
 import {generatedObjects} from "./generated-objects.js";
 import {installDefinitions} from "./install-definitions.js";

@@ -8,7 +8,7 @@ import {buildProgram} from "../../scripts/laboratory/go-programs.js";
 import {openWorkspace} from "../../scripts/laboratory/processes.js";
 import {variable} from "../../src/lib/config/context.js";
 import {everyFile} from "../../src/lib/config/files.js";
-import {writeFiles} from "../../src/write-files.js";
+import {writeFiles} from "../../src/system/write-files.js";
 import {fleetContextFor} from "../fleet-context.js";
 
 const run = promisify(execFile);

@@ -8,7 +8,7 @@ import {buildProgram} from "../../scripts/laboratory/go-programs.js";
 import type {ApiServer, Manifest} from "../../scripts/laboratory/kubernetes.js";
 import {openWorkspace} from "../../scripts/laboratory/processes.js";
 import {filesFor} from "../../src/lib/config/files.js";
-import {writeFiles} from "../../src/write-files.js";
+import {writeFiles} from "../../src/system/write-files.js";
 import {fleetContextFor} from "../fleet-context.js";
 import {startControlPlane} from "./control-plane.js";
 import {valueFor} from "./generated-objects.js";

@@ -6,7 +6,7 @@ import {manifestsFolder} from "../../scripts/laboratory/cluster-api.js";
 import {buildProgram} from "../../scripts/laboratory/go-programs.js";
 import {type ManagerName, managerNames} from "../../scripts/laboratory/kubernetes.js";
 import type {ConfigFile} from "../../src/lib/config/config-file.js";
-import {writeFiles} from "../../src/write-files.js";
+import {writeFiles} from "../../src/system/write-files.js";
 
 const run = promisify(execFile);
 

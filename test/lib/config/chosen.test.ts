@@ -7,7 +7,7 @@ import {parseAllDocuments} from "yaml";
 import {everyFile, filesFor} from "../../../src/lib/config/files.js";
 import {parts, partsIn} from "../../../src/lib/config/parts.js";
 import {providers, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {writeFiles} from "../../../src/write-files.js";
+import {writeFiles} from "../../../src/system/write-files.js";
 import {fleetContextFor} from "../../fleet-context.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-chosen-"));

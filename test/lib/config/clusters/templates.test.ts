@@ -8,7 +8,7 @@ import {upstreamFiles} from "../../../../src/lib/config/clusters/templates.js";
 import {variable} from "../../../../src/lib/config/context.js";
 import {everyFile} from "../../../../src/lib/config/files.js";
 import {providers} from "../../../../src/lib/scenario/fields.js";
-import {writeFiles} from "../../../../src/write-files.js";
+import {writeFiles} from "../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../fleet-context.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-upstream-"));

@@ -5,7 +5,7 @@ import {expect, test} from "vitest";
 import {parse} from "yaml";
 import {freePort, inWorkspace, startServer, type Workspace} from "../../../../scripts/laboratory/processes.js";
 import {everyFile} from "../../../../src/lib/config/files.js";
-import {writeFiles} from "../../../../src/write-files.js";
+import {writeFiles} from "../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../fleet-context.js";
 
 /** Other machines are folders below $MACHINES, by their addresses. */

@@ -6,7 +6,7 @@ import {afterAll, expect, test} from "vitest";
 import {parse} from "yaml";
 import {everyFile} from "../../../../src/lib/config/files.js";
 import {providers} from "../../../../src/lib/scenario/fields.js";
-import {writeFiles} from "../../../../src/write-files.js";
+import {writeFiles} from "../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../fleet-context.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-credentials-"));

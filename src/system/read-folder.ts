@@ -1,7 +1,7 @@
 import {type Dirent, readdirSync} from "node:fs";
 import {join} from "node:path";
+import {messageOf} from "../lib/text/parse.js";
 import {fileFailure} from "./file-failure.js";
-import {messageOf} from "./lib/text/parse.js";
 import {readFile} from "./read-file.js";
 
 /**

@@ -2,8 +2,8 @@ import {mkdtempSync, rmSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {expect, test} from "vitest";
-import {fileFailure} from "../src/file-failure.js";
-import {headroom} from "./headroom.js";
+import {fileFailure} from "../../src/system/file-failure.js";
+import {headroom} from "../headroom.js";
 
 const failed = (code: string, message: string) => Object.assign(new Error(message), {code, syscall: "open"});
 

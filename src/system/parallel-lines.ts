@@ -3,9 +3,9 @@ import {existsSync} from "node:fs";
 import {availableParallelism} from "node:os";
 import {fileURLToPath} from "node:url";
 import {MessageChannel, Worker} from "node:worker_threads";
-import type {PlanLines} from "./lib/cli/files.js";
-import {gridSize} from "./lib/sweep/grid.js";
-import {type Shard, type Sweep, type SweepFormat, sweepLines} from "./lib/sweep/rows.js";
+import type {PlanLines} from "../lib/cli/files.js";
+import {gridSize} from "../lib/sweep/grid.js";
+import {type Shard, type Sweep, type SweepFormat, sweepLines} from "../lib/sweep/rows.js";
 import type {Asked, Portion} from "./sweep-worker.js";
 
 /** So many rows are planned at a time: a worker is asked seldom, and none waits long for the last one. */

@@ -3,7 +3,7 @@ import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {gzipSync} from "node:zlib";
 import {afterAll, expect, test} from "vitest";
-import {readFile} from "../src/read-file.js";
+import {readFile} from "../../src/system/read-file.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-read-"));
 const written = (bytes: string | Uint8Array) => {

@@ -11,7 +11,7 @@ import {
 import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {expect, test} from "vitest";
-import {writeFiles} from "../src/write-files.js";
+import {writeFiles} from "../../src/system/write-files.js";
 
 const files = [
   {path: "a/b/patch.yaml", text: "a: 1\n", language: "yaml"},

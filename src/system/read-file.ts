@@ -1,11 +1,11 @@
 import {closeSync, fstatSync, openSync, readSync} from "node:fs";
 import {gunzipSync} from "node:zlib";
+import type {FileTable} from "../lib/text/files.js";
+import {fileText, isGzip, MOST_FILE_BYTES, sizeProblem} from "../lib/text/files.js";
+import {messageOf} from "../lib/text/parse.js";
+import {fileTable} from "../lib/text/table-file.js";
+import type {TableForm} from "../lib/text/tables.js";
 import {fileFailure} from "./file-failure.js";
-import type {FileTable} from "./lib/text/files.js";
-import {fileText, isGzip, MOST_FILE_BYTES, sizeProblem} from "./lib/text/files.js";
-import {messageOf} from "./lib/text/parse.js";
-import {fileTable} from "./lib/text/table-file.js";
-import type {TableForm} from "./lib/text/tables.js";
 
 /** What a read is put into first: a pipe gives little at a time, which must not keep a large buffer. */
 const part = Buffer.allocUnsafe(1_000_000);

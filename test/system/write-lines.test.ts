@@ -4,7 +4,7 @@ import {tmpdir} from "node:os";
 import {dirname, join} from "node:path";
 import {promisify} from "node:util";
 import {expect, test} from "vitest";
-import {writeLines} from "../src/write-lines.js";
+import {writeLines} from "../../src/system/write-lines.js";
 
 const folder = () => mkdtempSync(join(tmpdir(), "headroom-lines-"));
 

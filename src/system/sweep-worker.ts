@@ -1,5 +1,5 @@
 import {type MessagePort, parentPort, workerData} from "node:worker_threads";
-import {type Shard, type Sweep, type SweepFormat, sweepLines} from "./lib/sweep/rows.js";
+import {type Shard, type Sweep, type SweepFormat, sweepLines} from "../lib/sweep/rows.js";
 
 /** What a worker is asked, and where it answers. */
 export interface Asked {
