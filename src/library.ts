@@ -2,6 +2,7 @@ import {books, catalog} from "./data/embedded-tables.js";
 import type {Catalog} from "./lib/catalog/tables.js";
 import {type PlanFile, planFile, planFileText} from "./lib/export/plan.js";
 import {explainWithFailure} from "./lib/failure/failure.js";
+import {isGrowing} from "./lib/growth/fleet.js";
 import type {Explanation} from "./lib/model/explanation.js";
 import {plan as planFleet} from "./lib/plan/plan.js";
 import {certainAsData} from "./lib/risk/parameters.js";
@@ -110,8 +111,9 @@ export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRi
   return {draws, seed, results, limits, managementClusters};
 }
 
-function rejectWithoutDay({to}: ScenarioInput, today: string | undefined): void {
-  if (today === undefined && typeof to === "number") throw new Error("today must be given with to, such as 2027-01-31");
+function rejectWithoutDay(input: ScenarioInput, today: string | undefined): void {
+  const field = typeof input.to === "number" ? "to" : "growthPercent";
+  if (today === undefined && isGrowing(input)) throw new Error(`today must be given with ${field}, such as 2027-01-31`);
   if (today !== undefined && !/^\d{4}-\d\d-\d\d$/.test(today))
     throw new Error(`today must be a day such as 2027-01-31, got ${JSON.stringify(today)}`);
 }

@@ -2,7 +2,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {type Compared, compareAll} from "../compare/compare.js";
 import {ownHostsOf, ownHostsWords} from "../cost/own-hosts.js";
 import {changeMarkdown, compareCsv, compareText} from "../export/compare.js";
-import {aheadText} from "../export/growth.js";
+import {aheadText, roomText} from "../export/growth.js";
 import {orderCsv} from "../export/order.js";
 import {billCsv, planFileText} from "../export/plan.js";
 import {parametersCsv, riskCsv, riskText, tornadoCsv} from "../export/risk.js";
@@ -10,7 +10,8 @@ import {explanationJson, explanationText, planText} from "../export/terminal.js"
 import {explainWithFailure} from "../failure/failure.js";
 import {isGrowing} from "../growth/fleet.js";
 import {actionText, aheadOf} from "../growth/outlook.js";
-import {isInClass, lastingOf, lastingWords} from "../plan/capacity.js";
+import {roomNow} from "../growth/room.js";
+import {isInClass} from "../plan/capacity.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {optionalTiers} from "../plan/tiers.js";
 import {parametersOf} from "../risk/parameters.js";
@@ -174,7 +175,7 @@ function formatPlan(
   if (format === "table") {
     const ahead = aheadOf(planned.scenario, catalog, today);
     const own = ownHostsOf(planned, catalog);
-    return `${[planText(planned, catalog, interval, optionalTiers(planned, catalog)), lastingWords(lastingOf(planned, catalog), catalog), own ? ownHostsWords(own, catalog) : "", ahead ? aheadText(ahead, today) : ""].filter(Boolean).join("\n\n")}\n`;
+    return `${[planText(planned, catalog, interval, optionalTiers(planned, catalog)), roomText(ahead?.room ?? roomNow(planned.scenario, catalog)), own ? ownHostsWords(own, catalog) : "", ahead ? aheadText(ahead, today) : ""].filter(Boolean).join("\n\n")}\n`;
   }
   return planFileText(planned, catalog, interval, today);
 }

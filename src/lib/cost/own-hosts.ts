@@ -1,4 +1,4 @@
-import {bisector, greatest, max, range, sum} from "d3-array";
+import {bisector, greatest, least, max, range, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {GB_PER_GIB} from "../model/arithmetic.js";
 import {say} from "../model/say.js";
@@ -8,17 +8,30 @@ import {GLOBAL} from "../scenario/parse.js";
 import {objectsCarried} from "./cost.js";
 import type {Bought} from "./hardware.js";
 import {costInput, type Pricing, pricingFor} from "./pricing.js";
-import {hostOf} from "./servers.js";
+import {hostOf, serverInput, serverSizes} from "./servers.js";
 import {coresOf, type HostSize, isCritical, misfit, overcommitOf, packHosts, type Vm} from "./virtual-machines.js";
+
+/** What hosts can have too little of; `hosts` are those that keep the members of an etcd apart. */
+export type HostResource = "vcpu" | "memoryGiB" | "storageGB" | "objectTB" | "hosts";
+
+/** What machines take of something, and how much of it there is for them with one host down. */
+export interface HostUse {
+  readonly of: HostResource;
+  readonly used: number;
+  readonly capacity: number;
+}
 
 /** Whether the machines of a plan fit the hosts one has, in the region where they fit worst. */
 export interface OwnHosts {
   readonly region: string;
+  /** 0 where the scenario only says what is free on them. */
   readonly hosts: number;
   /** Those of all regions that have machines. */
   readonly hostsInAll: number;
   /** What the hosts of all regions have free for machines when one of each is lost: in GiB and GB; null for disks of which nobody said the size. */
   readonly free: {readonly vcpu: number; readonly memoryGiB: number; readonly storageGB: number | null};
+  /** Of each thing whose size somebody said. */
+  readonly uses: readonly HostUse[];
   readonly fits: boolean;
   /** Whether everything still runs when a host is lost. */
   readonly fitsWithOneLost: boolean;
@@ -36,10 +49,15 @@ export interface OwnHosts {
 
 type Hosted = Parameters<typeof objectsCarried>[1] & {readonly bought?: Bought};
 
+/** Whether machines run on hosts that are there, of which the scenario says what they are or what is free on them. */
+export function hasKnownHosts({priceBook, hosts, ownHosts, free}: Scenario): boolean {
+  return priceBook === "onprem" && hosts === "existing" && (Boolean(ownHosts.hosts) || Object.keys(free).length > 0);
+}
+
 /** Undefined where the scenario names no hosts, or where they do not run the machines. */
 export function ownHostsOf(plan: Hosted, catalog: Catalog): OwnHosts | undefined {
   const judged = ownHostsIn(plan, catalog);
-  const worst = greatest(judged, ({needed}) => needed);
+  const worst = greatest(judged, ({more, fitsWithOneLost}) => more + Number(!fitsWithOneLost));
   if (!worst) return undefined;
   return {
     ...worst,
@@ -54,124 +72,145 @@ export function ownHostsOf(plan: Hosted, catalog: Catalog): OwnHosts | undefined
   };
 }
 
-/** Each region by itself. `standing` has how many hosts like these there are, where that is more than the scenario names. */
-export function ownHostsIn(
-  {bought, ...plan}: Hosted,
-  catalog: Catalog,
-  standing: ReadonlyMap<string, number> = new Map()
-): readonly OwnHosts[] {
+/** Each region by itself, with so many hosts `added` to those that the scenario names. */
+export function ownHostsIn(plan: Hosted, catalog: Catalog, added: ReadonlyMap<string, number> = new Map()): OwnHosts[] {
   const {scenario} = plan;
   const pricing = pricingFor(scenario, catalog);
-  const {hosts} = scenario.ownHosts;
-  if (!hosts || !bought || pricing?.book.id !== "onprem" || scenario.hosts === "new") return [];
-  return scenario.regions.flatMap(({name: region}, index) => {
-    const fleet = inNumbers(() => ownFleet(standing.get(region) ?? hosts, pricing));
-    const lines = bought.lines.filter((line) => line.region === region || (index === 0 && line.region === GLOBAL));
-    const objectGB = 1000 * objectsCarried(region, plan);
-    return lines.length ? [{region, ...judge(machinesOf(lines, fleet), objectGB, fleet, catalog)}] : [];
+  if (!hasKnownHosts(scenario) || !pricing) return [];
+  const hosts = inNumbers(() => ownSizes(pricing));
+  const judge = Object.keys(scenario.free).length ? onWhatIsFree : onWholeHosts;
+  return scenario.regions.flatMap(({name: region}) => {
+    const load = loadIn(region, plan, pricing);
+    if (!load.vms.length) return [];
+    const {count, uses, ...verdict} = judge(load, added.get(region) ?? 0, hosts, scenario);
+    const capacity = (resource: HostResource) => uses.find(({of}) => of === resource)?.capacity;
+    const storageGB = capacity("storageGB") ?? null;
+    const short = verdict.fitsWithOneLost ? undefined : greatest(uses, ({used, capacity}) => used / (capacity || 1e-9));
+    return {
+      ...{region, hosts: count, hostsInAll: count, uses, ...verdict},
+      free: {vcpu: capacity("vcpu") ?? load.vcpu, memoryGiB: capacity("memoryGiB") ?? load.memoryGiB, storageGB},
+      more: verdict.needed - count,
+      lack: short ? say(catalog, `own-hosts/${short.of}`, {members: load.members}) : "",
+      objectsFit: load.objectTB === 0 || load.storageGB + 1000 * load.objectTB <= (storageGB ?? 0),
+      usd: hosts.usd
+    };
   });
 }
 
-type OwnFleet = Numbers<ReturnType<typeof ownFleet>>;
+type Load = ReturnType<typeof loadIn>;
 
-/** Hosts as they are bought, what of each machines may take, and how many hosts' worth others take; sizes not given are the price book's. */
-function ownFleet(count: number, pricing: Pricing) {
-  const {hosts = count, cores, memoryGiB, diskTB, usedPercent = 0} = pricing.scenario.ownHosts;
+/** The machines that the hosts of a region carry, with their sums; those of the whole fleet stand in the first region. */
+export function loadIn(region: string, plan: Hosted, pricing: Pricing) {
+  const places = region === plan.scenario.regions[0]?.name ? [region, GLOBAL] : [region];
+  const lines = plan.bought?.lines.filter((line) => places.includes(line.region)) ?? [];
+  const overcommit = inNumbers(() => overcommitOf(pricing));
+  const vms = lines.map(
+    (line): Vm => ({
+      id: line.lineId,
+      group: isCritical(line.role) ? line.lineId : null,
+      count: line.count.plan,
+      cores: coresOf(line, line.vcpu.plan, overcommit),
+      memoryGiB: line.memoryGiB.plan,
+      diskGB: GB_PER_GIB * ((line.disk?.sizeGiB.plan ?? 0) + (line.systemDisk?.sizeGiB ?? 0)),
+      drivesGB: 0,
+      iops: 0
+    })
+  );
+  const vcpu = sum(lines, (line) => line.count.plan * line.vcpu.plan);
+  return {
+    vms,
+    vcpu,
+    /** How many of these vCPU a core carries. */
+    vcpuOfCore: vcpu / sum(vms, (vm) => vm.count * vm.cores),
+    memoryGiB: sum(vms, (vm) => vm.count * vm.memoryGiB),
+    storageGB: Math.round(sum(vms, (vm) => vm.count * vm.diskGB)),
+    objectTB: objectsCarried(region, plan),
+    members: max(vms, ({group, count}) => (group === null ? 0 : count)) ?? 0
+  };
+}
+
+type OwnSizes = Numbers<ReturnType<typeof ownSizes>>;
+
+/**
+ * A host as it is bought and what of it machines may take; sizes not given are the price book's. One more costs what the
+ * cheapest server does that is as large.
+ */
+function ownSizes(pricing: Pricing) {
+  const {cores, memoryGiB, diskTB} = pricing.scenario.ownHosts;
   const sizes = {"onprem/cores": cores, "onprem/memory-gib": memoryGiB, "onprem/disk-tb": diskTB};
   const given = Object.fromEntries(Object.entries(sizes).filter(([, size]) => size !== undefined));
   const prices = {...pricing.scenario.prices, ...given} as Scenario["prices"];
   const own = {...pricing, scenario: {...pricing.scenario, prices}};
-  const {cores: coresLeft, memoryGiB: memoryLeft, diskGB} = hostOf(own);
-  return {
-    count,
-    taken: (hosts * usedPercent) / 100,
-    whole: {cores: costInput("onprem/cores", own), memoryGiB: costInput("onprem/memory-gib", own)},
-    left: {cores: coresLeft, memoryGiB: memoryLeft, diskGB},
-    hasDisk: diskTB !== undefined,
-    usd: costInput("onprem/server-usd", pricing),
-    overcommit: overcommitOf(own)
-  };
+  const whole = {cores: costInput("onprem/cores", own), memoryGiB: costInput("onprem/memory-gib", own)};
+  const input = (name: string, size: string) => Number(serverInput(name, size, pricing));
+  const isAsLarge = (size: string) =>
+    input("cores", size) >= Number(whole.cores) && input("memory-gib", size) >= Number(whole.memoryGiB);
+  const size =
+    given["onprem/cores"] && least(serverSizes(pricing).filter(isAsLarge), (one) => input("server-usd", one));
+  return {whole, left: hostOf(own), usd: input("server-usd", size || "")};
 }
 
-function machinesOf(lines: Bought["lines"], {overcommit, hasDisk}: OwnFleet): Vm[] {
-  return lines.map(({disk, systemDisk, ...line}) => ({
-    id: line.lineId,
-    group: isCritical(line.role) ? line.lineId : null,
-    count: line.count.plan,
-    cores: coresOf(line, line.vcpu.plan, overcommit),
-    memoryGiB: line.memoryGiB.plan,
-    diskGB: hasDisk ? GB_PER_GIB * ((disk?.sizeGiB.plan ?? 0) + (systemDisk?.sizeGiB ?? 0)) : 0,
-    drivesGB: 0,
-    iops: 0
-  }));
-}
-
-/** What is free on each of so many hosts, on which the load of others is spread evenly. */
-function roomOn(hosts: number, {taken, whole, left}: OwnFleet): HostSize {
-  const free = Math.max(0, 1 - taken / hosts);
-  return {
-    cores: Math.min(left.cores, whole.cores * free),
-    memoryGiB: Math.min(left.memoryGiB, whole.memoryGiB * free),
-    diskGB: left.diskGB * free,
-    drivesGB: 0,
-    iops: 0
-  };
-}
-
-function fitOn(hosts: number, vms: readonly Vm[], fleet: OwnFleet): boolean {
-  if (hosts < 1) return false;
-  const room = roomOn(hosts, fleet);
-  return vms.every((vm) => misfit(vm, room) === undefined) && packHosts(vms, room).hosts <= hosts;
+/** Nothing is taken off what somebody says is free. Each host that is added brings all that it has for machines. */
+function onWhatIsFree(load: Load, added: number, {left}: OwnSizes, {free}: Scenario) {
+  const given = [
+    {of: "vcpu", used: load.vcpu, free: free.vcpu, each: Math.floor(left.cores * load.vcpuOfCore)},
+    {of: "memoryGiB", used: load.memoryGiB, free: free.memoryGiB, each: left.memoryGiB},
+    {of: "storageGB", used: load.storageGB, free: free.diskTB && 1000 * free.diskTB, each: Math.floor(left.diskGB)},
+    {of: "hosts", used: load.members, free: free.hosts, each: 1}
+  ] as const;
+  const known = given.flatMap(({free, ...use}) =>
+    free === undefined ? [] : {...use, capacity: free + added * use.each}
+  );
+  const missing = known.map(({used, capacity, each}) => (used > capacity ? Math.ceil((used - capacity) / each) : 0));
+  const [count, more] = [(free.hosts ?? 0) + added, Math.max(0, ...missing)];
+  const uses = known.map(({of, used, capacity}): HostUse => ({of, used, capacity}));
+  return {count, uses, fits: !more, fitsWithOneLost: !more, needed: more < MOST_HOSTS ? count + more : count};
 }
 
 const MOST_HOSTS = 5_000;
 
-function judge(vms: readonly Vm[], objectGB: number, fleet: OwnFleet, catalog: Catalog): Omit<OwnHosts, "region"> {
-  const {count, hasDisk} = fleet;
+/** Machines are packed onto hosts, on which the load of others is spread evenly. */
+function onWholeHosts(load: Load, added: number, {whole, left}: OwnSizes, {ownHosts}: Scenario) {
+  const {hosts: named = 0, usedPercent = 0, diskTB} = ownHosts;
+  const roomOn = (hosts: number): HostSize => {
+    const free = Math.max(0, 1 - (named * usedPercent) / 100 / hosts);
+    const cores = Math.min(left.cores, whole.cores * free);
+    const memoryGiB = Math.min(left.memoryGiB, whole.memoryGiB * free);
+    return {cores, memoryGiB, diskGB: left.diskGB * free, drivesGB: 0, iops: 0};
+  };
+  const fitOn = (hosts: number, vms: readonly Vm[]) => {
+    const room = roomOn(hosts);
+    return hosts > 0 && vms.every((vm) => !misfit(vm, room)) && packHosts(vms, room).hosts <= hosts;
+  };
+  const vms = diskTB === undefined ? load.vms.map((vm) => ({...vm, diskGB: 0})) : load.vms;
   const anywhere = vms.map((vm) => ({...vm, group: null})); // members of one etcd may share a host until the lost one is back
-  const fits = fitOn(count, vms, fleet);
-  const isEnough = (hosts: number) => fitOn(hosts, vms, fleet) && fitOn(hosts - 1, anywhere, fleet);
+  const isEnough = (hosts: number) => fitOn(hosts, vms) && fitOn(hosts - 1, anywhere);
+  const count = named + added;
   const fitsWithOneLost = isEnough(count);
-  const larger = range(count + 1, count + MOST_HOSTS);
-  const needed = fitsWithOneLost
-    ? count
-    : (larger[bisector((hosts: number) => Number(isEnough(hosts))).left(larger, 1)] ?? count);
-  const [rest, room] = [Math.max(0, count - 1), roomOn(Math.max(1, count - 1), fleet)];
-  const asked = (of: "cores" | "memoryGiB" | "diskGB") => sum(vms, (vm) => vm.count * vm[of]);
-  const vcpuOfCore = sum(vms, (vm) => vm.count * vm.cores * coresShare(vm, fleet)) / asked("cores");
+  const larger = fitsWithOneLost ? [] : range(count + 1, count + MOST_HOSTS);
+  const needed = larger[bisector((hosts: number) => Number(isEnough(hosts))).left(larger, 1)] ?? count;
+  const apart: HostUse = {of: "hosts", used: load.members, capacity: count};
+  const uses = usesOn(count - 1, roomOn(Math.max(1, count - 1)), load);
   return {
-    hosts: count,
-    hostsInAll: count,
-    free: {
-      vcpu: Math.floor(rest * room.cores * vcpuOfCore),
-      memoryGiB: Math.floor(rest * room.memoryGiB),
-      storageGB: hasDisk ? Math.floor(rest * room.diskGB) : null
-    },
-    fits,
+    count,
+    uses: [
+      ...uses.filter(({of}) => of !== "storageGB" || diskTB !== undefined),
+      ...(load.members > count ? [apart] : [])
+    ],
+    fits: fitOn(count, vms),
     fitsWithOneLost,
-    needed,
-    more: needed - count,
-    lack: fitsWithOneLost ? "" : lackOn(fits ? rest : count, fits ? anywhere : vms, fleet, catalog),
-    objectsFit: objectGB === 0 || (hasDisk && asked("diskGB") + objectGB <= rest * room.diskGB),
-    usd: fleet.usd
+    needed
   };
 }
 
-/** What so many hosts have the least of, for what machines ask: a host for each member of an etcd is among it. */
-function lackOn(hosts: number, vms: readonly Vm[], fleet: OwnFleet, catalog: Catalog): string {
-  const room = roomOn(Math.max(1, hosts), fleet);
-  const partOf = (of: "cores" | "memoryGiB" | "diskGB") => sum(vms, (vm) => vm.count * vm[of]) / (hosts * room[of]);
-  const members = max(vms, ({group, count}) => (group === null ? 0 : count)) ?? 0;
-  const lacks = [
-    {what: "CPU", used: partOf("cores")},
-    {what: "memory", used: partOf("memoryGiB")},
-    ...(fleet.hasDisk ? [{what: "disk", used: partOf("diskGB")}] : []),
-    {what: say(catalog, "own-hosts/apart", {members}), used: members / hosts}
+/** What machines take of so many hosts. */
+export function usesOn(hosts: number, {cores, memoryGiB, diskGB}: HostSize, load: Load): HostUse[] {
+  return [
+    {of: "vcpu", used: load.vcpu, capacity: Math.floor(hosts * cores * load.vcpuOfCore + 1e-9)},
+    {of: "memoryGiB", used: load.memoryGiB, capacity: Math.floor(hosts * memoryGiB)},
+    {of: "storageGB", used: load.storageGB, capacity: Math.floor(hosts * diskGB)}
   ];
-  return greatest(lacks, ({used}) => used)?.what ?? "";
 }
-
-const coresShare = ({group}: Vm, {overcommit}: OwnFleet) => (group === null ? overcommit.other : overcommit.critical);
 
 /** Whether there is room on the hosts, also with one lost. */
 export function ownHostsWords(own: OwnHosts, catalog: Catalog): string {

@@ -12,6 +12,8 @@ export interface Growth {
   /** ISO date: orders that were due before are late. */
   readonly today: string;
   readonly settings: GrowthSettings & {readonly step: number};
+  /** Whether nobody said how the fleet grows. */
+  readonly isAssumed: boolean;
 }
 
 /** @param today ISO date from the caller, as the model has no clock; `start: "auto"` is the first of the month after it */
@@ -19,7 +21,8 @@ export function growthFrom(scenario: Scenario, input: GrowthInput, today: string
   const settings = completeGrowth(input);
   const start = settings.start === "auto" ? firstOfNextMonth(today) : settings.start;
   const step = settings.step === "auto" ? scenario.purchaseMonths : settings.step;
-  return {scenario, start, today, settings: {...settings, step, ...towards(scenario, start, settings)}};
+  const isAssumed = !isGrowing(scenario) && input.mode === undefined && input.clustersPercent === undefined;
+  return {scenario, start, today, isAssumed, settings: {...settings, step, ...towards(scenario, start, settings)}};
 }
 
 export const MOST_MONTHS = growthFields.horizon.max;
@@ -102,7 +105,9 @@ export function isNoLarger(fleet: Pick<Fleet, "clusters" | "machines">, other: t
   return fleet.clusters <= other.clusters && fleet.machines <= other.machines;
 }
 
-export function scenarioAt(scenario: Scenario, {clusters, machines, classes}: Fleet): Scenario {
+export type FleetSize = Pick<Fleet, "clusters" | "machines" | "classes">;
+
+export function scenarioAt(scenario: Scenario, {clusters, machines, classes}: FleetSize): Scenario {
   return {...scenario, clusters, machines, classes};
 }
 

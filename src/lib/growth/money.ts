@@ -2,7 +2,6 @@ import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {licencesOf, paidOnce} from "../cost/cost.js";
 import {say} from "../model/say.js";
-import {hardwareOf} from "../plan/plan.js";
 import {dateText} from "./dates.js";
 import type {GrowthMonth} from "./inventory.js";
 import type {Payment} from "./purchases.js";
@@ -53,7 +52,7 @@ export function moneyOf(months: readonly GrowthMonth[], payments: readonly Payme
     until: last.fleet.date,
     months: months.length - 1,
     toClusters: last.fleet.clusters === first.fleet.clusters ? null : last.fleet.clusters,
-    servers: hardwareOf(first.plan).hosts?.plan ?? 0,
+    servers: sum(first.begun, ({family, units}) => (family === "hosts" ? units : 0)),
     isOnHosts: first.plan.scenario.priceBook === "onprem",
     lacksLicences: licencesOf(first.plan.cost) === null
   };

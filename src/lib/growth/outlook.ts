@@ -1,7 +1,8 @@
-import {ascending, group, least, max, rollups, sum} from "d3-array";
+import {ascending, least, max, rollups, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {type OwnHosts, ownHostsIn, ownHostsOf} from "../cost/own-hosts.js";
+import {hasKnownHosts, type OwnHosts, ownHostsOf} from "../cost/own-hosts.js";
 import {say} from "../model/say.js";
+import {lazyFields} from "../model/value.js";
 import {orderWords} from "../plan/headline.js";
 import {hardwareOf, type Plan} from "../plan/plan.js";
 import {contractEnd} from "../plan/version-notices.js";
@@ -11,15 +12,15 @@ import {limitUsed} from "../sizing/limits.js";
 import {ownNodesOf} from "../sizing/own-nodes.js";
 import {monthText} from "../text/dates.js";
 import type {Fillings} from "../text/fill.js";
-import {formatList} from "../text/format.js";
 import {addDays, addMonths, dateText, dayText} from "./dates.js";
 import type {GrowthInput} from "./fields.js";
-import {type Deadline, isGrowing} from "./fleet.js";
+import {type Deadline, type Growth, isGrowing} from "./fleet.js";
 import {type GrowthAhead, growthOf} from "./growth.js";
 import {purchaseWords} from "./headline.js";
 import type {GrowthMonth} from "./inventory.js";
 import type {Money} from "./money.js";
-import {dueDate, type GrowthPurchase, monthsAhead} from "./purchases.js";
+import {dueDate, type GrowthPurchase} from "./purchases.js";
+import {roomAhead, roomOf, type Shortage} from "./room.js";
 
 /** vCPU, GiB of memory and GB of disk. */
 export interface Size {
@@ -130,7 +131,7 @@ function neededBy({platform, scenario: {headroomPercent}}: Plan): OutlookMonth["
   return {vcpu: withRoom("vcpu"), memoryGiB: withRoom("memoryGiB")};
 }
 
-export const actionKinds = ["order", "reserve", "flags", "quota", "management-clusters", "version"] as const;
+export const actionKinds = ["order", "reserve", "flags", "quota", "management-clusters", "version", "limit"] as const;
 
 /** Something to do as a fleet grows. */
 export interface Action {
@@ -144,57 +145,71 @@ export interface Action {
   readonly what: string;
   /** What it is for, or what happens without it. */
   readonly why: string;
+  /** The id of the row of the room that runs out without it; "" where none does. */
+  readonly reason: string;
   /** The figure that it comes from, as `explainGrowth` takes it; "" for what no figure decides. */
   readonly path: string;
 }
 
-/** An action before it is put in words: those of its id, or of its kind, with what they tell. */
+/** An action before it is put in words: those of its id, or of its kind. */
 interface Task {
   readonly kind: Action["kind"];
   readonly id?: string;
   readonly at: Omit<Deadline, "month">;
-  readonly told: Fillings;
+  readonly words: Fillings;
+  /** Its reason, where room runs out without it. */
+  readonly shortage?: Shortage | undefined;
   readonly path?: string;
 }
 
 /** All that a growing fleet asks one to do, the next first: for the first page, the memo, the order list and the files alike. */
 export function actionsOf(ahead: GrowthAhead, catalog: Catalog): Action[] {
   const {today} = ahead.growth;
-  const [now] = ahead.months;
-  const own = now && ownNodesSize(now.plan);
-  const isThere = ({month, reserved}: GrowthPurchase) => own && month === 0 && (reserved?.after.vcpu ?? 0) <= own.vcpu;
+  const {shortagesIn, supplies} = roomOf(ahead);
+  const shortages = ahead.months.flatMap((_, month) => shortagesIn(month));
+  const isRunning = ownNodesOf(ahead.growth.scenario).length > 0;
+  const ownUntil = supplies.hardware.find(({month, changes}) => month >= 0 && !changes)?.month ?? ahead.months.length;
+  const purchases = ahead.purchases.filter(({month}) => !isRunning || month >= ownUntil);
   const tasks = [
-    ...(own ? [] : [...started(ahead), ...firstWorkers(ahead)]),
-    ...inOneOrder(
-      ahead.purchases.filter((purchase) => !isThere(purchase)).map((purchase) => bought(purchase, ahead, catalog)),
-      today
-    ),
-    ...inOneOrder(moreHosts(ahead, catalog), today),
-    ...placeForObjects(ahead, catalog),
+    ...(isRunning ? [] : [...started(ahead), ...firstWorkers(ahead)]),
+    ...shortages.flatMap((shortage) => mended(shortage, ahead, purchases)),
+    ...purchases.flatMap((purchase) => bought(purchase, ahead, shortagesIn(purchase.month))),
     ...flags(ahead),
     ...ahead.warnings.flatMap(quota),
-    ...managementClusters(ahead),
     ...versions(ahead, catalog)
   ];
-  const actions = tasks.map(({kind, id = kind, at: {date, orderBy, late}, told, path = ""}) => ({
-    kind,
-    date: max([orderBy, today]) ?? today,
-    neededBy: date,
-    late,
-    what: say(catalog, `action/${id}`, told),
-    why: say(catalog, `reason/${id}`, told),
-    path
-  }));
+  const actions = tasks.map(({kind, id = kind, at: {date, orderBy, late}, words, shortage, path = ""}) => {
+    const why = shortage ? shortageWords(shortage, catalog) : say(catalog, `reason/${id}`, words);
+    const arrival = kind === "order" && id !== "objects" && orderBy <= today && arrivalOf(ahead.growth);
+    return {
+      kind,
+      date: max([orderBy, today]) ?? today,
+      neededBy: date,
+      late,
+      what: say(catalog, `action/${id}`, words),
+      why: say(catalog, "reason/late", {why, arrival: arrival && arrival > date && dayText(arrival)}),
+      reason: shortage?.reason ?? "",
+      path
+    };
+  });
   return actions.sort((a, b) => ascending(a.date, b.date));
 }
+
+/** "memory runs out in September 2027, beyond 108 clusters". */
+export function shortageWords({lack, clusters, month, date}: Shortage, catalog: Catalog): string {
+  return say(catalog, "reason/shortage", {lack, clusters, date: month && dateText(date)});
+}
+
+/** When own hardware comes that is ordered today. */
+const arrivalOf = ({scenario, today, settings}: Growth) =>
+  scenario.priceBook === "onprem" && addDays(addMonths(today, settings.leadMonths), settings.leadDays);
 
 /** "Now: Reserve 44 vCPU (for 60 clusters)", or "By 1 March 2028: ...". */
 export function actionText({what, why, ...action}: Action, today: string): string {
   return `${whenWords(action, today)}: ${what} (${why})`;
 }
 
-export function whenWords({date, late}: Pick<Action, "date" | "late">, today: string): string {
-  if (late) return "Overdue";
+export function whenWords({date}: Pick<Action, "date">, today: string): string {
   return date <= today ? "Now" : `By ${dayText(date)}`;
 }
 
@@ -206,85 +221,71 @@ const pathAt = (month: number) => `growth.${month}.bought.totals.vcpu.plan`;
 function started({months: [now], purchases}: GrowthAhead): Task[] {
   if (!now?.plan.bought || purchases[0]?.month === 0) return [];
   const {date, clusters} = now.fleet;
-  const told = {what: orderWords(now.plan.bought), clusters};
-  return [{kind: "order", id: "start", at: on(date), told, path: pathAt(0)}];
+  const words = {what: orderWords(now.plan.bought), clusters};
+  return [{kind: "order", id: "start", at: on(date), words, path: pathAt(0)}];
 }
 
-/** What would come too late on any later day is ordered with the first. */
-function inOneOrder([first, ...others]: readonly Task[], today: string): Task[] {
-  if (!first) return [];
-  const urgent = others.filter(({at}) => at.orderBy <= today);
-  const more = formatList(urgent.map(({told}) => String(told.what)));
-  const told = {...first.told, more, until: (urgent.at(-1) ?? first).told.until};
-  return [{...first, told}, ...others.slice(urgent.length)];
+/** What takes a shortage away, where no purchase does. */
+function mended(shortage: Shortage, ahead: GrowthAhead, purchases: readonly GrowthPurchase[]): Task[] {
+  const {kind, month, date} = shortage;
+  const {growth, months, catalog} = ahead;
+  const {plan, fleet} = months[month] as GrowthMonth;
+  const [due, path] = [dueDate(fleet, growth), pathAt(month)];
+  if (kind === "quota") return [{kind: "flags", id: "etcd-quota", at: on(date), words: {}, shortage}];
+  if (kind === "objects") return [{kind: "order", id: "objects", at: due, words: {}, shortage, path}];
+  if (kind === "limits") {
+    const words = {isSplit: limitRowOf(shortage.reason, catalog).mend === "clusters"};
+    return [{kind: "limit", at: on(date), words, shortage}];
+  }
+  if (kind === "management") {
+    const added = ahead.rises.filter((rise) => rise.month === month);
+    const places = growth.scenario.regions.length > 1 && added.map(({region}) => region);
+    const words = {more: sum(added, ({from, to}) => to - from) || plan.management.clusters - 1, places};
+    return [{kind: "management-clusters", at: on(date), words, shortage, path: `growth.${month}.management.clusters`}];
+  }
+  const changes = roomOf(ahead).supplies.hardware.find((supply) => supply.month === month)?.changes;
+  if (changes) return changes.map(({what}) => ({kind: "order", id: "nodes", at: on(date), words: {what}, shortage}));
+  const isTooSmall =
+    hasKnownHosts(growth.scenario) && !purchases.some((one) => one.month === month && one.hosts.length);
+  return isTooSmall ? [{kind: "order", id: "larger-hosts", at: due, words: {}, shortage, path}] : [];
 }
 
-function bought(purchase: GrowthPurchase, {months, growth: {today, settings}}: GrowthAhead, catalog: Catalog): Task {
-  const {month, date, reserved, lastsTo, onHosts} = purchase;
-  const clusters = months[month]?.fleet.clusters;
-  const arrival = addDays(addMonths(today, settings.leadMonths), settings.leadDays);
-  const isTooLate = month === 0 && arrival > date; // the start is nearer than the time that servers take to come
-  const told = {
-    what: purchaseWords(purchase, catalog),
-    clusters,
-    date: month && dateText(date),
-    arrival: isTooLate && dayText(arrival),
-    until: onHosts && dateText(months[lastsTo]?.fleet.date ?? date)
+/** Hosts that are added at the start are an order beside the room that is reserved. */
+function bought(purchase: GrowthPurchase, ahead: GrowthAhead, shortages: readonly Shortage[]): Task[] {
+  const {month, reserved, hosts} = purchase;
+  const {growth, months, catalog} = ahead;
+  const {plan, fleet} = months[month] as GrowthMonth;
+  const [first] = shortages;
+  const own = shortages.find(({kind}) => kind === "hardware");
+  const isForManagement = first?.kind === "management" && first.clusters >= (own?.clusters ?? 0);
+  const words = {clusters: fleet.clusters, date: dateText(fleet.date), isKnown: hasKnownHosts(growth.scenario)};
+  const task = (kind: "order" | "reserve", what: string, shortage?: Shortage): Task => {
+    const id = shortage || !month ? kind : "renewal";
+    return {kind, id, at: purchase, words: {...words, what}, shortage, path: pathAt(month)};
   };
-  return {kind: reserved ? "reserve" : "order", at: purchase, told, path: pathAt(month)};
+  const shortage = isForManagement ? first : own;
+  const kind = reserved && !hosts.length ? "reserve" : "order";
+  if (month || !reserved) return [task(kind, purchaseWords(purchase, catalog), shortage)];
+  const what = purchaseWords({...purchase, hosts: []}, catalog);
+  const lasts = !words.isKnown && purchase.lastsTo > 0 && dateText(months[purchase.lastsTo]?.fleet.date ?? "");
+  const fits = ownHostsOf(plan, catalog)?.fitsWithOneLost === true;
+  const room = {...task("reserve", what), words: {...words, what, lasts, fits}};
+  return hosts.length ? [task("order", purchaseWords(purchase, catalog), shortage), room] : [room];
 }
 
-/** More hosts like those that are there, each time that a region has too few. */
-function moreHosts({growth, months}: GrowthAhead, catalog: Catalog): Task[] {
-  const standing = new Map<string, number>();
-  return months.flatMap(({fleet, plan}, month): Task[] => {
-    const short = ownHostsIn(plan, catalog, standing).filter(({more}) => more > 0);
-    const ahead = short.length ? months.slice(month, month + monthsAhead(month, growth, false)) : [];
-    const needs = ahead.flatMap((later) => ownHostsIn(later.plan, catalog, standing));
-    const added = short.map(({region, hosts}) => {
-      const needed = max(needs, (one) => (one.region === region ? one.needed : 0)) ?? 0;
-      standing.set(region, needed);
-      return needed - hosts;
-    });
-    const [first] = short;
-    if (!first) return [];
-    const what = say(catalog, "ordered/hosts", {hosts: sum(added), usd: sum(added) * first.usd});
-    const told = {what, clusters: fleet.clusters, lack: first.lack};
-    return [{kind: "order", id: "hosts", at: dueDate(fleet, growth), told, path: pathAt(month)}];
-  });
-}
-
-/** A place for the object storage, once the disks of the hosts that are there do not hold it. */
-function placeForObjects({growth, months}: GrowthAhead, catalog: Catalog): Task[] {
-  const full = months.find(({plan}) => ownHostsOf(plan, catalog)?.objectsFit === false);
-  if (!full) return [];
-  const {month, clusters} = full.fleet;
-  const told = {clusters, isKnown: growth.scenario.ownHosts.diskTB !== undefined};
-  const path = `growth.${month}.totals.objectTB.plan`;
-  return [{kind: "order", id: "objects", at: dueDate(full.fleet, growth), told, path}];
-}
-
-function flags({limits}: GrowthAhead): Task[] {
+function flags({limits, growth}: GrowthAhead): Task[] {
+  const hasQuota = growth.scenario.ownNodes.etcdQuotaGiB !== undefined; // which is among what runs out
   const first = least(
-    limits.flatMap(({id, unset}) => (unset ? [{id, ...unset}] : [])),
+    limits.flatMap(({id, unset}) => (unset && !(id === "etcd-db" && hasQuota) ? [{id, ...unset}] : [])),
     ({month}) => month
   );
   if (!first?.limit.withoutFlags) return [];
   const path = `growth.${first.month}.limits.${first.id}.withoutFlags.utilisation`;
-  return [{kind: "flags", at: on(first.date), told: {use: limitUsed(first.limit.withoutFlags)}, path}];
+  return [{kind: "flags", at: on(first.date), words: {use: limitUsed(first.limit.withoutFlags)}, path}];
 }
 
 function quota({code, date, message}: GrowthAhead["warnings"][number]): Task[] {
-  return code === "quotas" ? [{kind: "quota", at: on(date), told: {request: message}}] : [];
-}
-
-function managementClusters({growth, months, rises}: GrowthAhead): Task[] {
-  return Array.from(group(rises, ({month}) => month)).map(([month, alike]): Task => {
-    const {plan, fleet} = months[month] as GrowthMonth;
-    const places = growth.scenario.regions.length > 1 && alike.map(({region, to}) => `${to} in ${region}`);
-    const told = {managers: plan.management.clusters, clusters: fleet.clusters, places};
-    return {kind: "management-clusters", at: on(fleet.date), told, path: `growth.${month}.management.clusters`};
-  });
+  return code === "quotas" ? [{kind: "quota", at: on(date), words: {request: message}}] : [];
 }
 
 /** Small management clusters have none: all their pods run on the control plane. */
@@ -292,15 +293,15 @@ function firstWorkers({months}: GrowthAhead): Task[] {
   const then = months.find(({plan}) => plan.bill.some(({role}) => role === "platform"));
   if (!then?.fleet.month) return [];
   const {month, date, clusters} = then.fleet;
-  return [{kind: "management-clusters", id: "workers", at: on(date), told: {clusters}, path: pathAt(month)}];
+  return [{kind: "management-clusters", id: "workers", at: on(date), words: {clusters}, path: pathAt(month)}];
 }
 
 function versions({growth, months}: GrowthAhead, catalog: Catalog): Task[] {
   const ends = contractEnd(growth.scenario, catalog);
   if (!ends?.endsOn || ends.endsOn > (months.at(-1)?.fleet.date ?? "")) return [];
   const date = `${ends.endsOn}-01`;
-  const told = {provider: ends.name, release: ends.endsWith, month: monthText(date), contract: ends.id};
-  return [{kind: "version", at: on(date), told}];
+  const words = {provider: ends.name, release: ends.endsWith, month: monthText(date), contract: ends.id};
+  return [{kind: "version", at: on(date), words}];
 }
 
 export type Ahead = NonNullable<ReturnType<typeof aheadOf>>;
@@ -309,5 +310,9 @@ export type Ahead = NonNullable<ReturnType<typeof aheadOf>>;
 export function aheadOf(scenario: Scenario, catalog: Catalog, today: string, growth: GrowthInput = {}) {
   if (!isGrowing(scenario) && !Object.keys(growth).length) return undefined;
   const ahead = growthOf(scenario, growth, catalog, today);
-  return {outlook: outlookOf(ahead, catalog), actions: actionsOf(ahead, catalog)};
+  return lazyFields({
+    outlook: () => outlookOf(ahead, catalog),
+    actions: () => actionsOf(ahead, catalog),
+    room: () => roomAhead(ahead)
+  });
 }

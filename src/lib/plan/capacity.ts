@@ -1,7 +1,8 @@
-import {bisector, range, sum} from "d3-array";
+import {bisector, maxIndex, range, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import type {SizedRow} from "../model/bill.js";
+import {once, onceFor} from "../model/once.js";
 import {ruleRow} from "../model/rows.js";
 import {say} from "../model/say.js";
 import {inNumbers, type Numbers} from "../model/value.js";
@@ -141,7 +142,7 @@ export function capacityOfNodes(
 
 /** The vCPU or memory that the demand of so many clusters asks of the largest management cluster, in workers as one has them. */
 export function amountAsked(scenario: Scenario, {managementClusters, rows}: Hardware, lack: Shortage, tables: Catalog) {
-  const catalog = asOneHas(rows, lack.of, tables);
+  const catalog = asOneHas(tables)(lack.of)(rows.find(({role}) => role === "platform")?.[lack.of].plan);
   return (clusters: number): number => {
     const {bill, ladder} = plan({...atClusters(scenario, clusters), basis: "demand", managementClusters}, catalog);
     const isAsked = ({managementCluster, instances}: (typeof bill)[number]) =>
@@ -175,7 +176,8 @@ export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalo
     const from = `${own.vcpu} vCPU and ${own.memoryGiB} GiB`;
     const told = {...needed, from, more: needed.nodes - own.nodes, isMore: own.nodes > 0};
     const [what, why] = [say(catalog, `nodes/${own.role}`, told), say(catalog, "reason/start", {clusters})];
-    return [{own, needed, what, why}];
+    const of = lacking[maxIndex(sizes, ({count}) => count)]?.of;
+    return [{own, needed, of, what, why}];
   });
 }
 
@@ -185,8 +187,7 @@ const usualWorker = {vcpu: "worker-vcpu", memoryGiB: "worker-memory"} as const;
  * The usual worker has what one's own have, and plenty of the rest: how many it takes is then decided by that alone. Beside
  * etcd's example machines nothing else runs: the limit of the API servers' CPU leaves room for etcd.
  */
-function asOneHas(rows: Hardware["rows"], of: Shortage["of"], catalog: Catalog): Catalog {
-  const own = rows.find(({role}) => role === "platform")?.[of].plan;
+function withWorker(of: Shortage["of"], own: number | undefined, catalog: Catalog): Catalog {
   const sizeOf = (id: string, usual: number) => {
     if (id === "usual-fleet-clusters" && own) return 0; // a small fleet, too, stands on both kinds of nodes
     if (id === usualWorker[of]) return Math.max(own ?? usual, usual / 4); // most of less goes to what runs on every node
@@ -195,6 +196,10 @@ function asOneHas(rows: Hardware["rows"], of: Shortage["of"], catalog: Catalog):
   const rules = catalog.rules.map((rule) => ({...rule, value: sizeOf(rule.id, rule.value)}));
   return {...catalog, rules, etcdClasses: catalog.etcdClasses.map((row) => ({...row, vcpu: 0}))};
 }
+
+const asOneHas = onceFor((catalog: Catalog) =>
+  once((of: Shortage["of"]) => once((own: number | undefined) => withWorker(of, own, catalog)))
+);
 
 export const lacks: readonly Shortage[] = [
   {nodes: "control plane", of: "vcpu", limit: "api-cpu"},
@@ -241,8 +246,8 @@ export interface Lasting {
 export function lastingOf({scenario, room, ...now}: Plan, catalog: Catalog): Lasting {
   const own = hardwareOf(now);
   const at = (clusters: number) => hardwareOf(plan(atClusters(scenario, clusters), catalog));
-  const isMore = ({vcpu, memoryGiB}: PlannedHardware) =>
-    vcpu.plan > own.vcpu.plan || memoryGiB.plan > own.memoryGiB.plan;
+  const isMore = ({vcpu, memoryGiB, hosts}: PlannedHardware) =>
+    hosts && own.hosts ? hosts.plan > own.hosts.plan : vcpu.plan > own.vcpu.plan || memoryGiB.plan > own.memoryGiB.plan;
   const layout = Math.max(scenario.clusters, room.clusters);
   const last = layout > scenario.clusters ? at(layout) : own;
   const bought = isMore(last) ? firstPast(scenario.clusters, layout, (clusters) => isMore(at(clusters))) - 1 : layout;
@@ -252,10 +257,4 @@ export function lastingOf({scenario, room, ...now}: Plan, catalog: Catalog): Las
     layout: room.clusters,
     more: {nodes: more("nodes"), vcpu: more("vcpu"), memoryGiB: more("memoryGiB")}
   };
-}
-
-/** How far what is bought lasts, and with how much more the management clusters do. */
-export function lastingWords({bought, layout, more}: Lasting, catalog: Catalog): string {
-  if (layout < bought) return say(catalog, "lasts/full", {layout});
-  return say(catalog, "lasts/on", {bought, nodes: more.nodes, more: layout > bought && layout});
 }
