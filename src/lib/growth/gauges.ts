@@ -12,7 +12,7 @@ import {tierGroups} from "../plan/roll-up.js";
 import {limitRowOf} from "../sizing/context.js";
 import type {OwnNodes} from "../sizing/own-nodes.js";
 import type {Fillings} from "../text/fill.js";
-import {toThreeDigits} from "../text/format.js";
+import {lowerFirst, toThreeDigits} from "../text/format.js";
 import {type Amount, type Holdings, isShort, needsOf} from "./inventory.js";
 
 /** What a plan uses of something that can run out. */
@@ -50,7 +50,7 @@ function onHosts(uses: readonly HostUse[], areShort: boolean, region: string, wo
 /** Of the hosts one has, with so many added in each region. */
 export function ownHostGauges(planned: Plan, added: Holdings["hosts"], catalog: Catalog): Gauge[] {
   return ownHostsIn(planned, catalog, added).flatMap(({region, uses, fitsWithOneLost}, _, all) =>
-    onHosts(uses, !fitsWithOneLost, region, {servers: 0, region: all.length > 1 && region}, catalog)
+    onHosts(uses, !fitsWithOneLost, region, {region: all.length > 1 && region}, catalog)
   );
 }
 
@@ -75,7 +75,7 @@ export function serverGauges(planned: Plan, standing: Holdings, catalog: Catalog
     const load = loadIn(region, planned, pricing);
     const storageGB = load.storageGB + (withDrives ? 0 : Math.round(1000 * load.objectTB));
     const uses = usesOn(servers - reserve, host, {...load, storageGB});
-    const words = {servers, region: (standing.hosts?.size ?? 0) > 1 && region};
+    const words = {servers, isBought: true, region: (standing.hosts?.size ?? 0) > 1 && region};
     const gauges = onHosts(uses, hosts.plan > servers, region, words, catalog);
     const areFull = drives.plan > withDrives;
     if (!withDrives) return gauges.map((one) => (areFull && one.unit === "GB" ? {...one, isShort: true} : one));
@@ -170,21 +170,12 @@ export function limitGauges({limits, management, scenario}: Plan, catalog: Catal
     const quota = isAsItRuns && id === "etcd-db" && scenario.ownNodes.etcdQuotaGiB;
     const alarm = quota && withoutFlags && withoutFlags.capacity < usable && withoutFlags.capacity;
     const percent = usable < capacity && Math.round((100 * usable) / capacity);
-    const words = {
-      label,
-      noun: of && noun.startsWith(of) && noun,
-      by,
-      capacity: toThreeDigits(capacity),
-      percent,
-      quota
-    };
-    return [
-      {
-        ...{id, part: "", kind: alarm ? "quota" : "limit", words: {...words, several: management.clusters > 1}},
-        ...{unit: noun.startsWith(unit) && unit.length < 4 ? unit : "", used, capacity: alarm || usable},
-        isShort: used > (alarm || usable)
-      }
-    ];
+    const isNamed = of !== "" && noun.includes(of); // such as "Machine objects"
+    const names = {name: isNamed ? noun : label, thing: isNamed ? noun : lowerFirst(label)};
+    const words = {...names, by, capacity: toThreeDigits(capacity), percent, quota, several: management.clusters > 1};
+    const isCounted = isNamed || !/^[MG]i?B$|^cores$/.test(unit);
+    const use = {unit: isCounted ? "" : unit, used, capacity: alarm || usable, isShort: used > (alarm || usable)};
+    return [{id, part: "", kind: alarm ? "quota" : "limit", words, ...use}];
   });
 }
 

@@ -180,7 +180,8 @@ export function actionsOf(ahead: GrowthAhead, catalog: Catalog): Action[] {
   ];
   const actions = tasks.map(({kind, id = kind, at: {date, orderBy, late}, words, shortage, path = ""}) => {
     const why = shortage ? shortageWords(shortage, catalog) : say(catalog, `reason/${id}`, words);
-    const arrival = kind === "order" && id !== "objects" && orderBy <= today && arrivalOf(ahead.growth);
+    const arrival =
+      kind === "order" && id !== "objects" && id !== "nodes" && orderBy <= today && arrivalOf(ahead.growth);
     return {
       kind,
       date: max([orderBy, today]) ?? today,
@@ -244,7 +245,13 @@ function mended(shortage: Shortage, ahead: GrowthAhead, purchases: readonly Grow
     return [{kind: "management-clusters", at: on(date), words, shortage, path: `growth.${month}.management.clusters`}];
   }
   const changes = roomOf(ahead).supplies.hardware.find((supply) => supply.month === month)?.changes;
-  if (changes) return changes.map(({what}) => ({kind: "order", id: "nodes", at: on(date), words: {what}, shortage}));
+  if (changes)
+    return changes.map(({own, what, of}): Task => {
+      const tier = own.role === "worker" ? "platform" : own.role;
+      const words = {what, machines: say(catalog, `machines/${tier}`), resource: say(catalog, `own-hosts/${of}`)};
+      const isFirst = changes.length === 1 || shortage.reason === `machines/${tier}`;
+      return {kind: "order", id: "nodes", at: on(date), words, shortage: isFirst ? shortage : undefined};
+    });
   const isTooSmall =
     hasKnownHosts(growth.scenario) && !purchases.some((one) => one.month === month && one.hosts.length);
   return isTooSmall ? [{kind: "order", id: "larger-hosts", at: due, words: {}, shortage, path}] : [];

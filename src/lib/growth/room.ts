@@ -42,7 +42,7 @@ export interface RoomEnd {
   readonly reason: string;
   /** "memory runs out". */
   readonly lack: string;
-  /** What one cluster more takes, where figures tell it: "109 clusters take 280 GiB, and there are 256". */
+  /** What one cluster more takes, where figures tell it: "109 clusters take 280 GiB, and there are 256 GiB." */
   readonly detail: string;
 }
 
@@ -94,7 +94,7 @@ function searchRoom(ahead: GrowthAhead) {
   const endOf = (kind: SupplyKind, at: number, month: GrowthMonth): RoomEnd => {
     const [supply, like] = [standing(kind, at), likeOf(month)];
     const clusters = lastOf(supply, like);
-    const plans = [planOf(like, Math.max(1, clusters)), planOf(like, clusters + 1)] as const;
+    const plans = [planOf(like, Math.max(1, clusters)), clusters ? planOf(like, clusters + 1) : month.plan] as const;
     return {kind, clusters, ...reasonOf(supply, ...plans, catalog)};
   };
   /** The least that there is room for among fleets like that of a month, with what stands at some time. */
@@ -250,7 +250,7 @@ function reasonOf(
       own: own && say(catalog, "machines/own", {[own]: true}),
       isOver: kind !== "limit" && used > capacity && takes !== has,
       hasGaps: kind === "hosts" && used <= capacity
-    })
+    }).trim()
   };
 }
 
@@ -274,10 +274,11 @@ function rowOf(
     return own.find((gauge) => gauge.part === part) ?? own[0];
   };
   const {kind, words, unit, used, capacity} = at(now) as Gauge;
+  const name = say(catalog, `room/${kind}`, words);
   const isShort = ({fleet}: GrowthMonth) =>
     fleet.clusters > clusters || (fleet.month > 0 && shortagesIn(fleet.month).some(({reason}) => reason === id));
   return {
-    ...{id, name: upperFirst(say(catalog, `room/${kind}`, words)), note: say(catalog, `room-note/${kind}`, words)},
+    ...{id, name: name.startsWith("etcd") ? name : upperFirst(name), note: say(catalog, `room-note/${kind}`, words)},
     ...{unit, used, capacity: capacity ?? at(Math.max(1, clusters))?.used ?? used},
     later: months.length > 1 ? (at(then)?.used ?? 0) : null,
     clusters: orNull(clusters),
@@ -292,7 +293,7 @@ export function roomCells({used, capacity, later, unit, clusters, runsOut}: Room
     now: `${formatAmount(used)} of ${amount(capacity)}`,
     later: later === null ? "" : amount(later),
     enough: clusters === null ? `over ${formatCount(MOST, "clusters")}` : formatCount(clusters, "clusters"),
-    until: runsOut === null ? "" : `runs out in ${dateText(runsOut)}`
+    until: used > capacity ? "too little now" : runsOut === null ? "" : `runs out in ${dateText(runsOut)}`
   };
 }
 
