@@ -1,5 +1,4 @@
 import {FileAttachment, Generators} from "observablehq:stdlib";
-import type {Overview} from "../lib/risk/overview.js";
 import type {Answers, Question, Subject} from "../lib/risk/questions.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {bookOfScenario} from "../lib/scenario/scenario.js";
@@ -46,10 +45,10 @@ export function draws<S extends Subject>(
   });
 }
 
-/** The years ahead and the tiers of a fleet, worked out beside the page; what a cell shows stays until they are there. */
-export function overview(input: ScenarioInput, growth: string, today: string): Promise<Overview> {
+/** The answer of the first page, or what stands below it, worked out beside the page; what a cell shows stays until it is there. */
+export function overview<S extends "answer" | "overview">(about: S, input: ScenarioInput, growth: string, today: string) {
   planner ??= open();
-  return ask(planner, input, {about: "overview", growth, today}) as Promise<Overview>;
+  return ask(planner, input, {about, growth, today}) as Promise<Answers[S]>;
 }
 
 /** What is paid for a fleet and when, worked out in the same way. */

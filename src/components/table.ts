@@ -34,8 +34,8 @@ type Cell = Node | string | number | undefined;
 type Row = Readonly<Record<string, Cell>>;
 
 interface TableOptions {
-  /** A last row that sums up the others. */
-  readonly total?: Row;
+  /** Last rows that sum up the others. */
+  readonly total?: Row | readonly Row[];
   /** How many rows are shown at first; a button shows the others. */
   readonly few?: number;
   readonly id?: string;
@@ -55,7 +55,8 @@ export function table(
   {total, few = 12, id, ids, hideCaption = false}: TableOptions = {}
 ): HTMLElement {
   if (!rows.length) return html`<div hidden></div>`;
-  const named = new Set([...rows, ...(total ? [total] : [])].flatMap((row) => Object.keys(row)));
+  const totals = [total ?? []].flat();
+  const named = new Set([...rows, ...totals].flatMap((row) => Object.keys(row)));
   const columns = [...named].filter((name) => rows.some((row) => !isEmpty(row[name])));
   const filled = (name: string) => rows.map((row) => row[name]).filter((cell) => !isEmpty(cell));
   const numeric = new Set(columns.filter((name) => filled(name).every(isNumber)));
@@ -81,7 +82,7 @@ export function table(
   made.createTHead().append(line(Object.fromEntries(columns.map((name) => [name, name])), "th"));
   const lines = rows.map((row) => line(row));
   made.createTBody().append(...lines);
-  if (total) made.createTFoot().append(line(total));
+  if (total) made.createTFoot().append(...totals.map((row) => line(row)));
   made.style.setProperty("--columns", String(columns.length));
   return scrolling(
     html`<div class=${columns.length > 2 ? "table stacks" : "table"} role="region" aria-label=${caption} id=${id ?? false}>${made}${firstFew(lines, few)}</div>`

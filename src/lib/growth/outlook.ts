@@ -2,7 +2,7 @@ import {ascending, least, max, rollups, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {hasKnownHosts, type OwnHosts, ownHostsOf} from "../cost/own-hosts.js";
 import {say} from "../model/say.js";
-import {lazyFields} from "../model/value.js";
+import {addLazy} from "../model/value.js";
 import {orderWords} from "../plan/headline.js";
 import {hardwareOf, type Plan} from "../plan/plan.js";
 import {contractEnd} from "../plan/version-notices.js";
@@ -205,13 +205,14 @@ export function shortageWords({lack, clusters, month, date}: Shortage, catalog: 
 const arrivalOf = ({scenario, today, settings}: Growth) =>
   scenario.priceBook === "onprem" && addDays(addMonths(today, settings.leadMonths), settings.leadDays);
 
-/** "Now: Reserve 44 vCPU (for 60 clusters)", or "By 1 March 2028: ...". */
+/** "Now: Reserve 44 vCPU (for 60 clusters)", or "By March 2028: ...". */
 export function actionText({what, why, ...action}: Action, today: string): string {
   return `${whenWords(action, today)}: ${what} (${why})`;
 }
 
+/** What is due within a month is due now. */
 export function whenWords({date}: Pick<Action, "date">, today: string): string {
-  return date <= today ? "Now" : `By ${dayText(date)}`;
+  return date <= addMonths(today, 1) ? "Now" : `By ${dateText(date)}`;
 }
 
 /** For what takes no time to get. */
@@ -317,7 +318,7 @@ export type Ahead = NonNullable<ReturnType<typeof aheadOf>>;
 export function aheadOf(scenario: Scenario, catalog: Catalog, today: string, growth: GrowthInput = {}) {
   if (!isGrowing(scenario) && !Object.keys(growth).length) return undefined;
   const ahead = growthOf(scenario, growth, catalog, today);
-  return lazyFields({
+  return addLazy({}, {
     outlook: () => outlookOf(ahead, catalog),
     actions: () => actionsOf(ahead, catalog),
     room: () => roomAhead(ahead)

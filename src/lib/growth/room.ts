@@ -1,8 +1,8 @@
 import {ascending, least} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {once, onceFor} from "../model/once.js";
+import {once} from "../model/once.js";
 import {say} from "../model/say.js";
-import {lazy, lazyFields} from "../model/value.js";
+import {lazy, addLazy} from "../model/value.js";
 import {firstPast} from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
 import {fields, type Scenario} from "../scenario/fields.js";
@@ -68,7 +68,7 @@ export interface Room {
 
 export function roomAhead(ahead: GrowthAhead): Room {
   const {end, rows, clustersIn, shortagesIn} = roomOf(ahead);
-  return lazyFields({
+  return addLazy({}, {
     enough: () => end()?.clusters ?? null,
     rows,
     months: () => ahead.months.map(({fleet: {month, date, clusters}}) => ({date, clusters, room: clustersIn(month)})),
@@ -84,7 +84,7 @@ export function roomNow(scenario: Scenario, catalog: Catalog): Room {
 const ANY_DAY = "2000-01-01";
 
 /** Each end is searched for by plans, when somebody asks, and once. */
-export const roomOf = onceFor(searchRoom);
+export const roomOf = once(searchRoom);
 
 function searchRoom(ahead: GrowthAhead) {
   const {months, catalog} = ahead;
@@ -182,23 +182,19 @@ function searches({growth: {scenario}, months, planOf: planFor}: GrowthAhead, su
       atClusters(scenario, fleet.clusters).machines === fleet.machines ? scenario : scenarioAt(scenario, fleet)
   );
   const planOf = (like: Scenario, clusters: number) => planFor(atClusters(like, clusters));
-  const tests = once((supply: Supply) =>
-    once((like: Scenario) => once((n: number) => supply.isShort(planOf(like, n))))
-  );
-  const isShort = (supply: Supply, like: Scenario, clusters: number) => tests(supply)(like)(clusters);
-  const ends = once((supply: Supply) =>
-    once((like: Scenario) => {
-      const next = Object.values(supplies).flatMap((all) => all[all.indexOf(supply) + 1 || -1]?.month ?? []);
-      const served = months.slice(Math.max(0, supply.month), (next[0] ?? months.length) + 1);
-      const known = served.flatMap((month) => (likeOf(month) === like ? month.fleet.clusters : [])).sort(ascending);
-      const isOver = tests(supply)(like);
-      const fits = known.findLast((clusters) => !isOver(clusters)) ?? 0;
-      const over = known.find((clusters) => clusters > fits);
-      if (over !== undefined) return firstPast(fits, over, isOver) - 1;
-      return lastFitting(isOver, fits, Math.ceil(1.25 * Math.max(fits, 1)), Math.ceil(fits / 2) + 1);
-    })
-  );
-  return {likeOf, planOf, isShort, lastOf: (supply: Supply, like: Scenario) => ends(supply)(like)};
+  const isShort = once((supply: Supply, like: Scenario, clusters: number) => supply.isShort(planOf(like, clusters)));
+  /** Between the months that a supply is enough for and the one in which the next takes its place. */
+  const lastOf = once((supply: Supply, like: Scenario) => {
+    const [next = months.length] = Object.values(supplies).flatMap((all) => all[all.indexOf(supply) + 1 || -1]?.month ?? []);
+    const served = months.slice(Math.max(0, supply.month), next + 1).filter((month) => likeOf(month) === like);
+    const known = served.map(({fleet}) => fleet.clusters).sort(ascending);
+    const isOver = (clusters: number) => isShort(supply, like, clusters);
+    const fits = known.findLast((clusters) => !isOver(clusters)) ?? 0;
+    const over = known.find((clusters) => clusters > fits);
+    if (over !== undefined) return firstPast(fits, over, isOver) - 1;
+    return lastFitting(isOver, fits, Math.ceil(1.25 * fits), Math.ceil(fits / 2) + 1);
+  });
+  return {likeOf, planOf, isShort, lastOf};
 }
 
 /** The most clusters that fit, from a number that does on: by steps that grow from a guess, and then by halves. */

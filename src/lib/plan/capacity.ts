@@ -2,7 +2,7 @@ import {bisector, maxIndex, range, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import type {SizedRow} from "../model/bill.js";
-import {once, onceFor} from "../model/once.js";
+import {once} from "../model/once.js";
 import {ruleRow} from "../model/rows.js";
 import {say} from "../model/say.js";
 import {inNumbers, type Numbers} from "../model/value.js";
@@ -142,7 +142,7 @@ export function capacityOfNodes(
 
 /** The vCPU or memory that the demand of so many clusters asks of the largest management cluster, in workers as one has them. */
 export function amountAsked(scenario: Scenario, {managementClusters, rows}: Hardware, lack: Shortage, tables: Catalog) {
-  const catalog = asOneHas(tables)(lack.of)(rows.find(({role}) => role === "platform")?.[lack.of].plan);
+  const catalog = asOneHas(lack.of, rows.find(({role}) => role === "platform")?.[lack.of].plan, tables);
   return (clusters: number): number => {
     const {bill, ladder} = plan({...atClusters(scenario, clusters), basis: "demand", managementClusters}, catalog);
     const isAsked = ({managementCluster, instances}: (typeof bill)[number]) =>
@@ -197,9 +197,7 @@ function withWorker(of: Shortage["of"], own: number | undefined, catalog: Catalo
   return {...catalog, rules, etcdClasses: catalog.etcdClasses.map((row) => ({...row, vcpu: 0}))};
 }
 
-const asOneHas = onceFor((catalog: Catalog) =>
-  once((of: Shortage["of"]) => once((own: number | undefined) => withWorker(of, own, catalog)))
-);
+const asOneHas = once(withWorker);
 
 export const lacks: readonly Shortage[] = [
   {nodes: "control plane", of: "vcpu", limit: "api-cpu"},

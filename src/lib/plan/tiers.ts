@@ -94,6 +94,17 @@ export function managedOffer(planned: Plan, catalog: Catalog) {
   return month === undefined ? undefined : {name, input, month};
 }
 
+/** Which platform was assumed, and its share of the cost, in a sentence; undefined where somebody chose one. */
+export function platformShare(planned: Plan, catalog: Catalog) {
+  const {scenario, platform, cost} = planned;
+  if (scenario.platform !== "auto" || !platform || !cost) return undefined;
+  const bare = plan({...scenario, platform: "cluster-api"}, catalog);
+  const share = 1 - (bare.cost?.month.plan ?? 0) / cost.month.plan;
+  const parts = platform.parts.flatMap(({group, name}) => (group === "platform" ? name : []));
+  const words = {name: platform.name, parts, share: share >= 0.01 && formatPercent(share)};
+  return say(catalog, "platform-assumed", words);
+}
+
 function addedBy(before: Plan, after: Plan): Added {
   const [less, more] = [hardwareOf(before), hardwareOf(after)];
   return {

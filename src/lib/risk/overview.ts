@@ -1,28 +1,34 @@
-import type {Catalog} from "../catalog/tables.js";
-import {growthOf} from "../growth/growth.js";
-import {parseGrowth} from "../growth/input.js";
-import {actionsOf, outlookOf} from "../growth/outlook.js";
-import {say} from "../model/say.js";
-import {ownNodesAdvice, quotaWords} from "../operations/own-nodes.js";
-import {plan} from "../plan/plan.js";
-import {optionalTiers} from "../plan/tiers.js";
-import type {ScenarioInput} from "../scenario/fields.js";
+import type {GrowthAhead} from "../growth/growth.js";
+import {answerOf} from "../growth/headline.js";
+import type {GrowthMonth} from "../growth/inventory.js";
+import {actionsOf} from "../growth/outlook.js";
+import {roomAhead} from "../growth/room.js";
+import {quotaWords} from "../operations/own-nodes.js";
+import {hardwareOf} from "../plan/plan.js";
+import {managedOffer, platformShare, tierRows} from "../plan/tiers.js";
 
+export type FirstAnswer = ReturnType<typeof firstAnswer>;
 export type Overview = ReturnType<typeof overviewOf>;
 
-/** What the first page says beside the plan: a plan of each month, and of each tier that is off. */
-export function overviewOf(input: ScenarioInput, growth: string, catalog: Catalog, today: string) {
-  const ahead = growthOf(input, parseGrowth(growth).input, catalog, today);
-  const planned = plan(input, catalog);
-  const own = ownNodesAdvice(planned, catalog, ahead.months);
-  const now = {kind: "order", date: today, neededBy: today, late: false, path: ""} as const;
-  const [what, why] = [say(catalog, "action/etcd-quota"), say(catalog, "reason/etcd-quota")];
-  const quota = quotaWords(planned, catalog) ? [{...now, kind: "flags", what, why} as const] : [];
-  const nodes = own.needed.map((one) => ({...now, what: one.what, why: one.why}));
+/** What the first page says first. An etcd that is nearly full comes before all else. */
+export function firstAnswer(ahead: GrowthAhead) {
+  const {heading, ...answer} = answerOf(ahead);
+  const quota = quotaWords((ahead.months[0] as GrowthMonth).plan, ahead.catalog);
+  return {...answer, heading: quota || heading, lead: quota ? `${heading} ${answer.lead}` : answer.lead, money: ahead.money};
+}
+
+/** What the first page says below its answer, for which more plans are made: of the room, and of each tier that is off. */
+export function overviewOf(ahead: GrowthAhead) {
+  const {months, catalog} = ahead;
+  const [{plan}, last] = [months[0] as GrowthMonth, months.at(-1) as GrowthMonth];
+  const {nodes, vcpu, memoryGiB} = hardwareOf(last.plan);
+  const {storageGB, objectTB} = last.plan.totals;
   return {
-    outlook: outlookOf(ahead, catalog),
-    actions: [...quota, ...nodes, ...actionsOf(ahead, catalog)],
-    nodes: own.sentence,
-    tiers: optionalTiers(planned, catalog)
+    room: {...roomAhead(ahead)},
+    actions: actionsOf(ahead, catalog),
+    tiers: tierRows(plan, catalog),
+    managed: managedOffer(plan, catalog),
+    platform: platformShare(plan, catalog),
+    end: {date: last.fleet.date, nodes, vcpu, memoryGiB, storageGB, objectTB}
   };
 }

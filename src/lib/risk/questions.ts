@@ -4,7 +4,7 @@ import type {ScenarioInput} from "../scenario/fields.js";
 import {formatNumber, formatPercent} from "../text/format.js";
 import type {GrowthRisk} from "./growth-chances.js";
 import type {LayoutsAhead} from "./layouts-ahead.js";
-import type {Overview} from "./overview.js";
+import type {FirstAnswer, Overview} from "./overview.js";
 import type {Risk} from "./risk.js";
 import type {Outcome, outcomeAnswer} from "./sensitivity.js";
 import {formatDrawn} from "./summary.js";
@@ -22,7 +22,7 @@ export type Question =
   | {readonly about: "risk"}
   | {readonly about: "outcome"; readonly outcome: Outcome}
   | ({readonly about: "growth"} & SeenFrom)
-  | ({readonly about: "overview" | "layouts" | "money" | "budget"} & SeenFrom);
+  | ({readonly about: "answer" | "overview" | "layouts" | "money" | "budget"} & SeenFrom);
 
 /** A growth as a link has it, and the day from which it is seen. */
 interface SeenFrom {
@@ -40,6 +40,7 @@ export interface Answers {
   readonly risk: {readonly risk: RiskSummary; readonly problems: readonly string[]};
   readonly outcome: ReturnType<typeof outcomeAnswer>;
   readonly growth: GrowthRisk;
+  readonly answer: FirstAnswer;
   readonly overview: Overview;
   readonly layouts: LayoutsAhead;
   readonly money: Pick<GrowthAhead, "money" | "payments">;

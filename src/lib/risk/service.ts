@@ -3,6 +3,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {growthFrom} from "../growth/fleet.js";
 import {growthOf} from "../growth/growth.js";
 import {parseGrowth} from "../growth/input.js";
+import {once} from "../model/once.js";
 import {plan} from "../plan/plan.js";
 import {budgetOf} from "./budget.js";
 import type {GrowthRisk} from "./growth-chances.js";
@@ -47,13 +48,13 @@ export function riskService(tables: RiskTables): RiskService {
       return answerFrom(await drawnFor(setting), question);
     const {input, uncertainty} = setting;
     const catalog = await catalogFor(setting);
-    if (question.about === "overview") {
-      const {overviewOf} = await import("./overview.js"); // which other pages do not need
-      return overviewOf(input, question.growth, catalog, question.today);
-    }
     if (question.about === "layouts")
       return (await import("./layouts-ahead.js")).layoutsAhead(input, question.growth, catalog, question.today);
-    const ahead = growthOf(input, parseGrowth(question.growth).input, catalog, question.today);
+    const ahead = grown(input, question.growth, catalog, question.today);
+    if (question.about === "answer" || question.about === "overview") {
+      const {firstAnswer, overviewOf} = await import("./overview.js"); // which other pages do not need
+      return question.about === "answer" ? firstAnswer(ahead) : overviewOf(ahead);
+    }
     if (question.about === "money") return {money: ahead.money, payments: ahead.payments};
     const {uncertainty: asked} = parseUncertainty(uncertainty);
     const {marks} = validSpreads(asked.marks, parametersOf(plan(input, catalog), catalog, {}));
@@ -62,6 +63,14 @@ export function riskService(tables: RiskTables): RiskService {
 
   return {answer: answer as RiskService["answer"]};
 }
+
+/** Of the last fleet, about which several questions come. */
+const grown = once(
+  (input: RiskSetting["input"], growth: string, catalog: Catalog, today: string) =>
+    growthOf(input, parseGrowth(growth).input, catalog, today),
+  (input, growth, catalog, today) => [catalog, JSON.stringify([input, growth, today])],
+  1
+);
 
 function catalogs({catalog, book}: RiskTables): (setting: RiskSetting) => Promise<Catalog> {
   const made = new Map<string, Promise<Catalog>>();
