@@ -5,7 +5,7 @@ import {failureOf} from "../src/lib/failure/failure.js";
 import {worstFailure} from "../src/lib/failure/messages.js";
 import type {GrowthInput} from "../src/lib/growth/fields.js";
 import {growthOf} from "../src/lib/growth/growth.js";
-import {fleetSentence, lastingSentence} from "../src/lib/growth/headline.js";
+import {growthHeadline} from "../src/lib/growth/headline.js";
 import {formatGrowth} from "../src/lib/growth/input.js";
 import {costHeadline, headline} from "../src/lib/plan/headline.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
@@ -107,7 +107,7 @@ function tourSteps(catalog: Catalog): TourStep[] {
     },
     {
       question: "When do we outgrow one for all, at 30 % a year?",
-      answer: `${fleetSentence(ahead.growth, catalog)} ${lastingSentence(ahead, catalog)}`,
+      answer: growthHeadline(ahead, catalog),
       next: "The table says what to order by when. Put in how long your orders take.",
       link: `${at("pages/growth.html")}&${formatGrowth(growth)}`
     },

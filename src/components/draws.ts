@@ -46,7 +46,12 @@ export function draws<S extends Subject>(
 }
 
 /** The answer of the first page, or what stands below it, worked out beside the page; what a cell shows stays until it is there. */
-export function overview<S extends "answer" | "overview">(about: S, input: ScenarioInput, growth: string, today: string) {
+export function overview<S extends "answer" | "overview">(
+  about: S,
+  input: ScenarioInput,
+  growth: string,
+  today: string
+) {
   planner ??= open();
   return ask(planner, input, {about, growth, today}) as Promise<Answers[S]>;
 }

@@ -18,6 +18,12 @@ export function roomAndSteps(ahead: Ahead, today: string, pages = "./"): HTMLEle
   return html`<div class="plan"><div id="steps">${roomChart(ahead)}</div><section id="purchases"><h2>What to do, and when</h2>${stepList(ahead.actions, today, pages)}</section></div>`;
 }
 
+interface Dated {
+  readonly date: string;
+}
+
+/** How wide the number of a step is. */
+const STEP = 22;
 const day = (date: string) => new Date(`${date}T00:00:00Z`);
 /** As many steps as stand beside the chart. */
 const FIRST_STEPS = 6;
@@ -30,7 +36,10 @@ function roomChart({room: {enough, months, shortages}, actions}: Ahead): HTMLEle
   const [first, last] = [months[0], months.at(-1)];
   if (!first || !last) return html`<div hidden></div>`;
   const largest = max(months, ({clusters}) => clusters) ?? 1;
-  const top = Math.max(1.05 * largest, Math.min(MOST_ROOM * largest, 1.03 * (max(months, ({room}) => room ?? Infinity) ?? 0)));
+  const top = Math.max(
+    1.05 * largest,
+    Math.min(MOST_ROOM * largest, 1.03 * (max(months, ({room}) => room ?? Infinity) ?? 0))
+  );
   const lowest = Math.min(min(months, ({clusters}) => clusters) ?? 0, enough ?? top);
   const bottom = Math.max(0, lowest - 0.35 * (top - lowest));
   const points = months.flatMap(({date, clusters, room}, index) => {
@@ -47,21 +56,49 @@ function roomChart({room: {enough, months, shortages}, actions}: Ahead): HTMLEle
       const pixel = (+day(last.date) - +day(first.date)) / span;
       const place = (date: string) => Math.max(0, (+day(date) - +day(first.date)) / pixel);
       const dateAt = (x: number) => new Date(+day(first.date) + x * pixel);
-      const apart = <T extends {readonly date: string}>(all: readonly T[], gap: number) =>
-        all.reduce<T[]>((kept, one) => (kept.some(({date}) => place(one.date) - place(date) < gap) ? kept : [...kept, one]), []);
-      const steps = shown.reduce<number[]>((xs, {date}) => [...xs, Math.max(place(date), (xs.at(-1) ?? -22) + 22)], []);
+      const apart = <T extends Dated>(all: readonly T[], gap: number) => {
+        let taken = -gap;
+        return all.filter(({date}) => {
+          if (place(date) < taken + gap) return false;
+          taken = place(date);
+          return true;
+        });
+      };
+      const steps: number[] = [];
+      for (const {date} of shown) steps.push(Math.max(place(date), (steps.at(-1) ?? -STEP) + STEP));
       const lane = {frameAnchor: "bottom", dy: 16} as const;
-      const sides = <T extends {readonly date: string}>(all: readonly T[], options: Plot.TextOptions) =>
+      const sides = <T extends Dated>(all: readonly T[], options: Plot.TextOptions) =>
         [false, true].map((isEnd) =>
           Plot.text(
             all.filter(({date}) => span - place(date) < 70 === isEnd),
-            {x: ({date}) => day(date), textAnchor: isEnd ? "end" : "start", dx: isEnd ? -7 : 7, fontWeight: 600, ...options}
+            {
+              x: ({date}) => day(date),
+              textAnchor: isEnd ? "end" : "start",
+              dx: isEnd ? -7 : 7,
+              fontWeight: 600,
+              ...options
+            }
           )
         );
       return {
         ...{width, height: width < 500 ? 320 : 380, ...margins},
-        x: {type: "utc", domain: [day(first.date), day(last.date)], label: null, ticks: width / 110, tickSize: 0, tickPadding: 34},
-        y: {domain: [bottom, top], grid: true, label: "Clusters", labelArrow: false, ticks: 4, tickSize: 0, tickFormat: formatNumber},
+        x: {
+          type: "utc",
+          domain: [day(first.date), day(last.date)],
+          label: null,
+          ticks: width / 110,
+          tickSize: 0,
+          tickPadding: 34
+        },
+        y: {
+          domain: [bottom, top],
+          grid: true,
+          label: "Clusters",
+          labelArrow: false,
+          ticks: 4,
+          tickSize: 0,
+          tickFormat: formatNumber
+        },
         marks: [
           Plot.areaY(points, {x: "date", y1: "clusters", y2: (d) => Math.max(d.clusters, d.room), fill: "var(--room)"}),
           Plot.areaY(points, {x: "date", y1: floor, y2: (d) => Math.max(floor, d.clusters), fill: "var(--short)"}),
@@ -69,27 +106,60 @@ function roomChart({room: {enough, months, shortages}, actions}: Ahead): HTMLEle
           Plot.ruleX(shortages, {x: ({date}) => day(date), y1: bottom, y2: "clusters", stroke: "var(--warm)"}),
           Plot.lineY(points, {x: "date", y: ({room}) => (room < top ? room : undefined), strokeWidth: 2}),
           Plot.lineY(points, {x: "date", y: "clusters", stroke: "var(--accent)", strokeWidth: 3}),
-          Plot.dot(shortages, {x: ({date}) => day(date), y: "clusters", r: 4.5, stroke: "var(--warm)", strokeWidth: 2, fill: "var(--bg)"}),
-          sides(apart(shortages, 150), {y: bottom, dy: -6, lineAnchor: "bottom", lineWidth: 11, fill: "var(--warm)", text: ({lack}) => sentence(lack)}),
+          Plot.dot(shortages, {
+            x: ({date}) => day(date),
+            y: "clusters",
+            r: 4.5,
+            stroke: "var(--warm)",
+            strokeWidth: 2,
+            fill: "var(--bg)"
+          }),
+          sides(apart(shortages, 150), {
+            y: bottom,
+            dy: -6,
+            lineAnchor: "bottom",
+            lineWidth: 11,
+            fill: "var(--warm)",
+            text: ({lack}) => sentence(lack)
+          }),
           sides(apart(levels, 110), {
             ...{y: ({room}) => Math.min(top, room ?? top), dy: -9},
-            text: ({room}) => (room === null ? "No end of room" : `Room for ${formatNumber(room)}${room > top ? " ↑" : ""}`)
+            text: ({room}) =>
+              room === null ? "No end of room" : `Room for ${formatNumber(room)}${room > top ? " ↑" : ""}`
           }),
-          Plot.text([first], {x: day(first.date), y: "clusters", text: () => formatCount(first.clusters, "clusters"), ...fleetText, dy: 14}),
+          Plot.text([first], {
+            x: day(first.date),
+            y: "clusters",
+            text: () => formatCount(first.clusters, "clusters"),
+            ...fleetText,
+            dy: 14
+          }),
           Plot.text([last], {x: day(last.date), y: "clusters", text: () => formatNumber(last.clusters), ...fleetText}),
           Plot.ruleY(shown, {
             ...{y: bottom, dy: lane.dy, stroke: "var(--accent)", strokeOpacity: 0.4, strokeWidth: 4},
-            ...{x1: (_, index) => dateAt(steps[index] ?? 0), x2: ({neededBy}, index) => dateAt(Math.max(steps[index] ?? 0, place(neededBy)))}
+            ...{
+              x1: (_, index) => dateAt(steps[index] ?? 0),
+              x2: ({neededBy}, index) => dateAt(Math.max(steps[index] ?? 0, place(neededBy)))
+            }
           }),
           Plot.dot(steps, {x: dateAt, ...lane, r: 10, fill: "var(--accent)", stroke: "var(--bg)"}),
-          Plot.text(steps, {x: dateAt, ...lane, lineAnchor: "middle", text: (_, index) => index + 1, fill: "var(--bg)", fontWeight: 700})
+          Plot.text(steps, {
+            x: dateAt,
+            ...lane,
+            lineAnchor: "middle",
+            text: (_, index) => index + 1,
+            fill: "var(--bg)",
+            fontWeight: 700
+          })
         ]
       };
     },
     [
       `The fleet goes from ${formatCount(first.clusters, "clusters")} to ${formatNumber(last.clusters)} in ${dateText(last.date)}.`,
       ...(shortages.length || enough === null ? [] : [`There is room for ${formatNumber(enough)}.`]),
-      ...shortages.map(({date, clusters, lack}) => `The room for ${formatNumber(clusters)} ends in ${dateText(date)}: ${lack}.`)
+      ...shortages.map(
+        ({date, clusters, lack}) => `The room for ${formatNumber(clusters)} ends in ${dateText(date)}: ${lack}.`
+      )
     ].join(" ")
   );
   drawn.append(

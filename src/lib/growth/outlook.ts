@@ -318,9 +318,12 @@ export type Ahead = NonNullable<ReturnType<typeof aheadOf>>;
 export function aheadOf(scenario: Scenario, catalog: Catalog, today: string, growth: GrowthInput = {}) {
   if (!isGrowing(scenario) && !Object.keys(growth).length) return undefined;
   const ahead = growthOf(scenario, growth, catalog, today);
-  return addLazy({}, {
-    outlook: () => outlookOf(ahead, catalog),
-    actions: () => actionsOf(ahead, catalog),
-    room: () => roomAhead(ahead)
-  });
+  return addLazy(
+    {},
+    {
+      outlook: () => outlookOf(ahead, catalog),
+      actions: () => actionsOf(ahead, catalog),
+      room: () => roomAhead(ahead)
+    }
+  );
 }

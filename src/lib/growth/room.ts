@@ -2,7 +2,7 @@ import {ascending, least} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {once} from "../model/once.js";
 import {say} from "../model/say.js";
-import {lazy, addLazy} from "../model/value.js";
+import {addLazy, lazy} from "../model/value.js";
 import {firstPast} from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
 import {fields, type Scenario} from "../scenario/fields.js";
@@ -68,12 +68,15 @@ export interface Room {
 
 export function roomAhead(ahead: GrowthAhead): Room {
   const {end, rows, clustersIn, shortagesIn} = roomOf(ahead);
-  return addLazy({}, {
-    enough: () => end()?.clusters ?? null,
-    rows,
-    months: () => ahead.months.map(({fleet: {month, date, clusters}}) => ({date, clusters, room: clustersIn(month)})),
-    shortages: () => ahead.months.flatMap((_, month) => shortagesIn(month).slice(0, 1))
-  });
+  return addLazy(
+    {},
+    {
+      enough: () => end()?.clusters ?? null,
+      rows,
+      months: () => ahead.months.map(({fleet: {month, date, clusters}}) => ({date, clusters, room: clustersIn(month)})),
+      shortages: () => ahead.months.flatMap((_, month) => shortagesIn(month).slice(0, 1))
+    }
+  );
 }
 
 /** The room of a fleet as it is. */
@@ -185,7 +188,9 @@ function searches({growth: {scenario}, months, planOf: planFor}: GrowthAhead, su
   const isShort = once((supply: Supply, like: Scenario, clusters: number) => supply.isShort(planOf(like, clusters)));
   /** Between the months that a supply is enough for and the one in which the next takes its place. */
   const lastOf = once((supply: Supply, like: Scenario) => {
-    const [next = months.length] = Object.values(supplies).flatMap((all) => all[all.indexOf(supply) + 1 || -1]?.month ?? []);
+    const [next = months.length] = Object.values(supplies).flatMap(
+      (all) => all[all.indexOf(supply) + 1 || -1]?.month ?? []
+    );
     const served = months.slice(Math.max(0, supply.month), next + 1).filter((month) => likeOf(month) === like);
     const known = served.map(({fleet}) => fleet.clusters).sort(ascending);
     const isOver = (clusters: number) => isShort(supply, like, clusters);

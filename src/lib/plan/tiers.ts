@@ -11,7 +11,7 @@ import {demandOf} from "../sizing/demand.js";
 import {ownNodes} from "../sizing/hardware.js";
 import {type DedicatedTier, dedicatedFields, shareOfWorker} from "../sizing/node-sizes.js";
 import type {Fillings} from "../text/fill.js";
-import {formatPercent} from "../text/format.js";
+import {formatNumber, formatPercent} from "../text/format.js";
 import {hardwareOf, largestManaged, type Plan, plan} from "./plan.js";
 import {type RollUp, rollUpByGroup, tierGroups} from "./roll-up.js";
 
@@ -38,6 +38,8 @@ interface Added {
   readonly memoryGiB: number;
   readonly objectTB: number;
   readonly month: number | undefined;
+  /** What is paid more or less, at the start and each month, in words. */
+  readonly price: string;
 }
 
 /**
@@ -55,7 +57,7 @@ export function tierRows(planned: Plan, catalog: Catalog): TierRow[] {
     const isOn = lines.length > 0;
     if (!isOn && (id === "hosted-control-planes" || id === "control-plane" || id === "platform")) return [];
     const {why, input} = choiceOf(id, isOn, planned, catalog);
-    const added = input && (metrics?.[id] ?? addedBy(planned, plan({...planned.scenario, ...input}, catalog)));
+    const added = input && (metrics?.[id] ?? addedBy(planned, plan({...planned.scenario, ...input}, catalog), catalog));
     return [{...row, id, isOn, why, iops, writeMBps, latencyMs, input, added}];
   });
 }
@@ -67,10 +69,10 @@ export function tierRows(planned: Plan, catalog: Catalog): TierRow[] {
 function metricsAdded(planned: Plan, catalog: Catalog): Partial<Record<TierRow["id"], Added>> | undefined {
   if (planned.scenario.centraliseMetrics) return undefined;
   const collected = plan({...planned.scenario, centraliseMetrics: true}, catalog);
-  const all = addedBy(planned, collected);
+  const all = addedBy(planned, collected, catalog);
   const storage = rollUpByGroup(collected).at(-1) as RollUp;
   const month = storage.month && Math.max(0, Math.min(storage.month.plan, all.month ?? 0));
-  const stored = {nodes: 0, vcpu: 0, memoryGiB: 0, objectTB: storage.objectTB.plan, month};
+  const stored = {nodes: 0, vcpu: 0, memoryGiB: 0, objectTB: storage.objectTB.plan, month, price: ""};
   const rest = {...all, objectTB: 0, month: all.month === undefined ? undefined : toCents(all.month - (month ?? 0))};
   return {thanos: rest, "object-storage": stored};
 }
@@ -90,8 +92,8 @@ export function managedOffer(planned: Plan, catalog: Catalog) {
   const name = cost && managedServiceOf(cost.priceBook);
   if (!name || scenario.managedControlPlane) return undefined;
   const input = {managedControlPlane: true} satisfies ScenarioInput;
-  const {month} = addedBy(planned, plan({...scenario, ...input}, catalog));
-  return month === undefined ? undefined : {name, input, month};
+  const {month, price} = addedBy(planned, plan({...scenario, ...input}, catalog), catalog);
+  return month === undefined ? undefined : {name, input, month, price};
 }
 
 /** Which platform was assumed, and its share of the cost, in a sentence; undefined where somebody chose one. */
@@ -105,14 +107,19 @@ export function platformShare(planned: Plan, catalog: Catalog) {
   return say(catalog, "platform-assumed", words);
 }
 
-function addedBy(before: Plan, after: Plan): Added {
+function addedBy(before: Plan, after: Plan, catalog: Catalog): Added {
+  const paid = (key: "upfront" | "eachMonth") =>
+    Math.round((after.cost?.[key].plan ?? 0) - (before.cost?.[key].plan ?? 0));
+  const signed = (usd: number) => usd !== 0 && `${usd > 0 ? "+" : "−"} ${formatNumber(Math.abs(usd))}`;
+  const words = {atStart: signed(paid("upfront")), eachMonth: signed(paid("eachMonth"))};
   const [less, more] = [hardwareOf(before), hardwareOf(after)];
   return {
     nodes: more.nodes.plan - less.nodes.plan,
     vcpu: more.vcpu.plan - less.vcpu.plan,
     memoryGiB: more.memoryGiB.plan - less.memoryGiB.plan,
     objectTB: after.totals.objectTB.plan - before.totals.objectTB.plan,
-    month: after.cost && before.cost && toCents(after.cost.month.plan - before.cost.month.plan)
+    month: after.cost && before.cost && toCents(after.cost.month.plan - before.cost.month.plan),
+    price: say(catalog, "added-price", words) || say(catalog, "added-nothing")
   };
 }
 

@@ -14,7 +14,12 @@ export type Overview = ReturnType<typeof overviewOf>;
 export function firstAnswer(ahead: GrowthAhead) {
   const {heading, ...answer} = answerOf(ahead);
   const quota = quotaWords((ahead.months[0] as GrowthMonth).plan, ahead.catalog);
-  return {...answer, heading: quota || heading, lead: quota ? `${heading} ${answer.lead}` : answer.lead, money: ahead.money};
+  return {
+    ...answer,
+    heading: quota || heading,
+    lead: quota ? `${heading} ${answer.lead}` : answer.lead,
+    money: ahead.money
+  };
 }
 
 /** What the first page says below its answer, for which more plans are made: of the room, and of each tier that is off. */

@@ -1,10 +1,9 @@
 import {expect, test} from "vitest";
 import type {GrowthInput} from "../../../src/lib/growth/fields.js";
-import {growthAt, growthFrom, orderDate} from "../../../src/lib/growth/fleet.js";
-import {explainGrowth, growthOf, rememberedPlans} from "../../../src/lib/growth/growth.js";
+import {orderDate} from "../../../src/lib/growth/fleet.js";
+import {explainGrowth, growthOf} from "../../../src/lib/growth/growth.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog, pricedCatalog} from "../../library.js";
 
 const TODAY = "2026-11-22";
@@ -122,16 +121,4 @@ test("growthOf() adds up the months before each date, to the cent, low and high 
     }
   }
   expect(growthOf({clusters: 300}, {}, catalog, TODAY).months[5]?.spent).toBeUndefined();
-});
-
-test("rememberedPlans() plans a fleet once, and anew where anything else has changed", () => {
-  const planner = rememberedPlans();
-  const scenario = completeScenario({clusters: 300}, catalog);
-  const fleet = growthAt(12, growthFrom(scenario, {}, "2026-11-22"));
-  const first = planner(scenario, catalog)(fleet);
-  expect(first).toEqual(plan({clusters: 360, machines: 7_200}, catalog));
-  expect(planner({...scenario, clusters: 10, machines: 200}, catalog)(fleet)).toBe(first);
-  const pro = planner({...scenario, edition: "pro"}, catalog)(fleet);
-  expect(pro).toEqual(plan({clusters: 360, machines: 7_200, edition: "pro"}, catalog));
-  expect(planner(scenario, {...catalog})(fleet)).not.toBe(first);
 });

@@ -266,7 +266,7 @@ function standingAt(month: number, {months, purchases}: GrowthAhead): Map<string
   const start = purchases[0]?.month === 0 ? undefined : months[0];
   const standing = new Map<string, number>();
   const add = (key: string, value: number) => standing.set(key, (standing.get(key) ?? 0) + value);
-  for (const [key, holding] of start ? needsOf(start.plan).roles : [])
+  for (const [key, holding] of start ? needsOf(start.plan, catalog).roles : [])
     for (const amount of amounts) add(`${key}/${amount}`, holding[amount]);
   for (const host of start?.plan.cost?.hosts ?? []) add(`hosts/${host.region}`, host.hosts.plan);
   for (const purchase of purchases.filter((one) => one.month <= month)) {
@@ -295,7 +295,7 @@ test("what stands with the purchases is enough in every month, and no purchase i
         const standing = standingAt(fleet.month, ahead);
         for (const {region, hosts} of plan.cost?.hosts ?? [])
           expect(standing.get(`hosts/${region}`)).toBeGreaterThanOrEqual(hosts.plan);
-        for (const [key, holding] of needsOf(plan).roles)
+        for (const [key, holding] of needsOf(plan, catalog).roles)
           for (const amount of cloud ? (["nodes", "vcpu", "memoryGiB"] as const) : (["objectTB"] as const))
             expect(standing.get(`${key}/${amount}`) ?? 0).toBeGreaterThanOrEqual(holding[amount]);
       }
