@@ -1,5 +1,5 @@
 import * as Plot from "@observablehq/plot";
-import {max, min} from "d3-array";
+import {extent, max} from "d3-array";
 import {html} from "htl";
 import {dateText} from "../lib/growth/dates.js";
 import {type Action, whenWords} from "../lib/growth/outlook.js";
@@ -22,8 +22,10 @@ interface Dated {
   readonly date: string;
 }
 
-/** How wide the number of a step is. */
-const STEP = 22;
+type RoomMonth = Room["months"][number];
+
+/** How wide the number of a step, the name of a level and a reason are, in pixels. */
+const [STEP, LABEL, REASON] = [34, 95, 125];
 const day = (date: string) => new Date(`${date}T00:00:00Z`);
 /** As many steps as stand beside the chart. */
 const FIRST_STEPS = 6;
@@ -31,136 +33,23 @@ const FIRST_STEPS = 6;
 const MOST_ROOM = 4;
 const margins = {marginLeft: 48, marginRight: 52, marginTop: 28, marginBottom: 66};
 
-/** The fleet against the room there is for it, both in clusters. Where the room steps up, a day has two points. */
-function roomChart({room: {enough, months, shortages}, actions}: Ahead): HTMLElement {
+/** The fleet against the room there is for it, both in clusters. */
+function roomChart({room, actions}: Ahead): HTMLElement {
+  const {enough, months, shortages} = room;
   const [first, last] = [months[0], months.at(-1)];
   if (!first || !last) return html`<div hidden></div>`;
-  const largest = max(months, ({clusters}) => clusters) ?? 1;
-  const top = Math.max(
-    1.05 * largest,
-    Math.min(MOST_ROOM * largest, 1.03 * (max(months, ({room}) => room ?? Infinity) ?? 0))
-  );
-  const lowest = Math.min(min(months, ({clusters}) => clusters) ?? 0, enough ?? top);
-  const bottom = Math.max(0, lowest - 0.35 * (top - lowest));
-  const points = months.flatMap(({date, clusters, room}, index) => {
-    const before = index ? (shortages.find((one) => one.date === date)?.clusters ?? room) : enough;
-    return [before, room].map((most) => ({date: day(date), clusters, room: Math.min(top, most ?? top)}));
-  });
-  const levels = months.filter(({room}, index) => room !== months[index - 1]?.room);
-  const floor = enough ?? top;
-  const shown = actions.slice(0, actions.length > FIRST_STEPS + 2 ? FIRST_STEPS : undefined);
+  const steps = actions.slice(0, actions.length > FIRST_STEPS + 2 ? FIRST_STEPS : undefined);
+  const description = [
+    `The fleet goes from ${formatCount(first.clusters, "clusters")} to ${formatNumber(last.clusters)} in ${dateText(last.date)}.`,
+    ...(shortages.length || enough === null ? [] : [`There is room for ${formatNumber(enough)}.`]),
+    ...shortages.map(
+      ({date, clusters, lack}) => `The room for ${formatNumber(clusters)} ends in ${dateText(date)}: ${lack}.`
+    )
+  ];
   const drawn = chart(
     "How many clusters there is room for",
-    (width) => {
-      const span = width - margins.marginLeft - margins.marginRight;
-      const pixel = (+day(last.date) - +day(first.date)) / span;
-      const place = (date: string) => Math.max(0, (+day(date) - +day(first.date)) / pixel);
-      const dateAt = (x: number) => new Date(+day(first.date) + x * pixel);
-      const apart = <T extends Dated>(all: readonly T[], gap: number) => {
-        let taken = -gap;
-        return all.filter(({date}) => {
-          if (place(date) < taken + gap) return false;
-          taken = place(date);
-          return true;
-        });
-      };
-      const steps: number[] = [];
-      for (const {date} of shown) steps.push(Math.max(place(date), (steps.at(-1) ?? -STEP) + STEP));
-      const lane = {frameAnchor: "bottom", dy: 16} as const;
-      const sides = <T extends Dated>(all: readonly T[], options: Plot.TextOptions) =>
-        [false, true].map((isEnd) =>
-          Plot.text(
-            all.filter(({date}) => span - place(date) < 70 === isEnd),
-            {
-              x: ({date}) => day(date),
-              textAnchor: isEnd ? "end" : "start",
-              dx: isEnd ? -7 : 7,
-              fontWeight: 600,
-              ...options
-            }
-          )
-        );
-      return {
-        ...{width, height: width < 500 ? 320 : 380, ...margins},
-        x: {
-          type: "utc",
-          domain: [day(first.date), day(last.date)],
-          label: null,
-          ticks: width / 110,
-          tickSize: 0,
-          tickPadding: 34
-        },
-        y: {
-          domain: [bottom, top],
-          grid: true,
-          label: "Clusters",
-          labelArrow: false,
-          ticks: 4,
-          tickSize: 0,
-          tickFormat: formatNumber
-        },
-        marks: [
-          Plot.areaY(points, {x: "date", y1: "clusters", y2: (d) => Math.max(d.clusters, d.room), fill: "var(--room)"}),
-          Plot.areaY(points, {x: "date", y1: floor, y2: (d) => Math.max(floor, d.clusters), fill: "var(--short)"}),
-          Plot.ruleY(shortages.length ? [floor] : [], {stroke: "var(--warm)", strokeDasharray: "4 4"}),
-          Plot.ruleX(shortages, {x: ({date}) => day(date), y1: bottom, y2: "clusters", stroke: "var(--warm)"}),
-          Plot.lineY(points, {x: "date", y: ({room}) => (room < top ? room : undefined), strokeWidth: 2}),
-          Plot.lineY(points, {x: "date", y: "clusters", stroke: "var(--accent)", strokeWidth: 3}),
-          Plot.dot(shortages, {
-            x: ({date}) => day(date),
-            y: "clusters",
-            r: 4.5,
-            stroke: "var(--warm)",
-            strokeWidth: 2,
-            fill: "var(--bg)"
-          }),
-          sides(apart(shortages, 150), {
-            y: bottom,
-            dy: -6,
-            lineAnchor: "bottom",
-            lineWidth: 11,
-            fill: "var(--warm)",
-            text: ({lack}) => sentence(lack)
-          }),
-          sides(apart(levels, 110), {
-            ...{y: ({room}) => Math.min(top, room ?? top), dy: -9},
-            text: ({room}) =>
-              room === null ? "No end of room" : `Room for ${formatNumber(room)}${room > top ? " ↑" : ""}`
-          }),
-          Plot.text([first], {
-            x: day(first.date),
-            y: "clusters",
-            text: () => formatCount(first.clusters, "clusters"),
-            ...fleetText,
-            dy: 14
-          }),
-          Plot.text([last], {x: day(last.date), y: "clusters", text: () => formatNumber(last.clusters), ...fleetText}),
-          Plot.ruleY(shown, {
-            ...{y: bottom, dy: lane.dy, stroke: "var(--accent)", strokeOpacity: 0.4, strokeWidth: 4},
-            ...{
-              x1: (_, index) => dateAt(steps[index] ?? 0),
-              x2: ({neededBy}, index) => dateAt(Math.max(steps[index] ?? 0, place(neededBy)))
-            }
-          }),
-          Plot.dot(steps, {x: dateAt, ...lane, r: 10, fill: "var(--accent)", stroke: "var(--bg)"}),
-          Plot.text(steps, {
-            x: dateAt,
-            ...lane,
-            lineAnchor: "middle",
-            text: (_, index) => index + 1,
-            fill: "var(--bg)",
-            fontWeight: 700
-          })
-        ]
-      };
-    },
-    [
-      `The fleet goes from ${formatCount(first.clusters, "clusters")} to ${formatNumber(last.clusters)} in ${dateText(last.date)}.`,
-      ...(shortages.length || enough === null ? [] : [`There is room for ${formatNumber(enough)}.`]),
-      ...shortages.map(
-        ({date, clusters, lack}) => `The room for ${formatNumber(clusters)} ends in ${dateText(date)}: ${lack}.`
-      )
-    ].join(" ")
+    (width) => roomPlot(room, steps, width),
+    description.join(" ")
   );
   drawn.append(
     html`<p class="key"><span><i></i>your fleet</span><span><i class="has"></i>room for it</span>${shortages.length ? html`<span><i class="short"></i>no room if you do nothing</span>` : ""}</p>`
@@ -168,7 +57,122 @@ function roomChart({room: {enough, months, shortages}, actions}: Ahead): HTMLEle
   return drawn;
 }
 
-const fleetText = {textAnchor: "start", dx: 7, fill: "var(--accent)", fontWeight: 700} as const;
+function roomPlot(
+  {enough, months, shortages}: Ahead["room"],
+  steps: readonly Action[],
+  width: number
+): Plot.PlotOptions {
+  const [first, last] = [months[0], months.at(-1)] as [RoomMonth, RoomMonth];
+  const [fewest = 1, largest = 1] = extent(months, ({clusters}) => clusters);
+  const most = max(months, ({room}) => room ?? Number.POSITIVE_INFINITY) ?? 0;
+  const top = Math.max(1.05 * largest, Math.min(MOST_ROOM * largest, 1.03 * most));
+  const floor = Math.min(top, enough ?? top);
+  const bottom = Math.max(0, 1.35 * Math.min(fewest, floor) - 0.35 * top);
+  // where the room steps up, a day has two points
+  const points = months.flatMap(({date, clusters, room}, index) => {
+    const before = index ? (shortages.find((one) => one.date === date)?.clusters ?? room) : enough;
+    return [before, room].map((most) => ({date, clusters, room: Math.min(top, most ?? top)}));
+  });
+  const span = width - margins.marginLeft - margins.marginRight;
+  const place = ({date}: Dated) =>
+    Math.max(0, (span * (+day(date) - +day(first.date))) / (+day(last.date) - +day(first.date)));
+  const x = ({date}: Dated) => day(date < first.date ? first.date : date);
+  const levels = months.filter(({room}, index) => room !== months[index - 1]?.room);
+  const isNamed = (level: RoomMonth, index: number) =>
+    !levels[index + 1] || place(levels[index + 1] ?? last) - place(level) > LABEL;
+  const begins = isNamed(first, 0) || first.room === null ? "" : `, room for ${formatNumber(first.room)}`;
+  const labels = (all: readonly Dated[], wide: number, options: Plot.TextOptions) =>
+    [false, true].map((isEnd) =>
+      Plot.text(
+        all.filter((one) => place(one) + wide > span + margins.marginRight === isEnd),
+        {
+          x,
+          textAnchor: isEnd ? "end" : "start",
+          dx: isEnd ? -7 : 7,
+          fontWeight: 600,
+          stroke: "var(--bg)",
+          fill: "currentColor",
+          ...options
+        }
+      )
+    );
+  const left = (one: Dated) => place(one) - (place(one) + REASON > span + margins.marginRight ? REASON : 0);
+  const numbers = together(steps, place, STEP).map((alike) => {
+    const ends = new Set([alike[0], alike.at(-1)].map((step) => steps.indexOf(step as Action) + 1));
+    return {date: alike[0]?.date ?? "", text: [...ends].join("–")};
+  });
+  const lane = {y: bottom, dy: 16};
+  return {
+    ...{width, height: width < 500 ? 320 : 380, ...margins},
+    x: {type: "utc", domain: [x(first), x(last)], label: null, ticks: width / 110, tickSize: 0, tickPadding: 34},
+    y: {
+      domain: [bottom, top],
+      grid: true,
+      label: "Clusters",
+      labelArrow: false,
+      ticks: 4,
+      tickSize: 0,
+      tickFormat: formatNumber
+    },
+    marks: [
+      Plot.areaY(points, {x, y1: "clusters", y2: ({clusters, room}) => Math.max(clusters, room), fill: "var(--room)"}),
+      Plot.areaY(points, {x, y1: floor, y2: ({clusters}) => Math.max(floor, clusters), fill: "var(--short)"}),
+      Plot.ruleY(shortages.length ? [floor] : [], {stroke: "var(--warm)", strokeDasharray: "4 4"}),
+      Plot.ruleX(shortages, {x, y1: bottom, y2: "clusters", stroke: "var(--warm)"}),
+      Plot.lineY(points, {x, y: ({room}) => (room < top ? room : undefined), strokeWidth: 2}),
+      Plot.lineY(points, {x, y: "clusters", stroke: "var(--accent)", strokeWidth: 3}),
+      Plot.dot(shortages, {x, y: "clusters", r: 4.5, stroke: "var(--warm)", strokeWidth: 2, fill: "var(--bg)"}),
+      labels(
+        together(shortages, left, REASON + 10).flatMap(([one]) => one ?? []),
+        REASON,
+        {
+          ...{y: bottom, dy: -6, lineAnchor: "bottom", lineWidth: 10, lineHeight: 1.15},
+          ...{fill: "var(--warm)", text: ({lack}) => sentence(lack)}
+        }
+      ),
+      labels(levels.filter(isNamed), LABEL, {
+        ...{y: ({room}) => Math.min(top, room ?? top), dy: -9},
+        text: ({room}) => (room === null ? "No end of room" : `Room for ${formatNumber(room)}${room > top ? " ↑" : ""}`)
+      }),
+      labels([first], 0, {
+        y: "clusters",
+        dy: 14,
+        fill: "var(--accent)",
+        text: () => formatCount(first.clusters, "clusters") + begins
+      }),
+      labels([last], 0, {y: "clusters", fill: "var(--accent)", text: () => formatNumber(last.clusters)}),
+      Plot.ruleY(steps, {
+        ...lane,
+        x1: x,
+        x2: ({neededBy}) => day(neededBy),
+        stroke: "var(--accent)",
+        strokeOpacity: 0.4,
+        strokeWidth: 4
+      }),
+      Plot.text(numbers, {
+        ...lane,
+        x,
+        text: "text",
+        fill: "var(--bg)",
+        stroke: "var(--accent)",
+        strokeWidth: 13,
+        fontWeight: 700
+      })
+    ]
+  };
+}
+
+/** Groups of things in the order of time, each of those that lie within so many pixels of its first. */
+function together<T>(all: readonly T[], place: (one: T) => number, pixels: number): T[][] {
+  const groups: T[][] = [];
+  for (const one of all) {
+    const [first] = groups.at(-1) ?? [];
+    if (first && place(one) - place(first) < pixels) groups.at(-1)?.push(one);
+    else groups.push([one]);
+  }
+  return groups;
+}
+
 const sentence = (text: string) => (text.startsWith("etcd") ? text : upperFirst(text));
 
 const places: Readonly<Record<Action["kind"], readonly [text: string, page: string]>> = {
@@ -185,7 +189,7 @@ const places: Readonly<Record<Action["kind"], readonly [text: string, page: stri
 function stepList(actions: readonly Action[], today: string, pages: string): HTMLElement {
   const items = actions.map((action) => {
     const [text, page] = places[action.kind];
-    return html<HTMLLIElement>`<li><b>${whenWords(action, today)}:</b> ${lowerFirst(action.what)}<small>${sentence(action.why)}.</small><a href=${`${pages}${page}.html`}>${text}</a></li>`;
+    return html<HTMLLIElement>`<li><b>${whenWords(action, today)}:</b> ${lowerFirst(action.what)}<small>${sentence(action.why).replace(/\.?$/, ".")}</small><a href=${`${pages}${page}.html`}>${text}</a></li>`;
   });
   return html`<div><ol class="do">${items}</ol>${firstFew(items, FIRST_STEPS)}</div>`;
 }

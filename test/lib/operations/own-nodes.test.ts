@@ -1,4 +1,5 @@
 import {expect, test} from "vitest";
+import {growthOf} from "../../../src/lib/growth/growth.js";
 import {nodesVerdict, ownNodesAdvice} from "../../../src/lib/operations/own-nodes.js";
 import {nodesNeeded} from "../../../src/lib/plan/capacity.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -81,9 +82,11 @@ test("ownNodesAdvice(plan) enlarges a control plane that is too small", () => {
 
 test("overviewOf(input) begins with what a running cluster needs at once", () => {
   const file = written(lines).replace("1.5e+09", "2.0e+09").replace("4 16384256Ki", "2 4148044Ki");
-  const {actions} = overviewOf(scenarioOf(readCluster(file), verify().queries, catalog), "", catalog, "2026-12-22");
+  const {actions} = overviewOf(
+    growthOf(scenarioOf(readCluster(file), verify().queries, catalog), {}, catalog, "2026-12-22")
+  );
   expect(actions.slice(0, 2).map(({date, what}) => `${date}: ${what}`)).toEqual([
-    "2026-12-22: Raise the quota of etcd",
-    "2026-12-22: Enlarge the control-plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
+    "2027-01-01: Raise the quota of etcd",
+    "2027-01-01: Enlarge the control-plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
   ]);
 });

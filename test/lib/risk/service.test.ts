@@ -68,7 +68,8 @@ test("desk.answer(setting, {about: overview}) has the years and the tiers of the
   const today = "2026-12-23";
   const answer = await open().answer({...setting, input}, {about: "overview", growth: "", today});
   const {scenario} = plan(input, priced);
-  expect({outlook: answer.outlook, actions: answer.actions}).toEqual(aheadOf(scenario, priced, today));
+  const {room, actions} = aheadOf(scenario, priced, today) ?? {};
+  expect([answer.room, answer.actions]).toEqual([room, actions]);
   expect(answer.tiers.map(({id}) => id)).toContain("etcd");
   expect(structuredClone(answer)).toEqual(answer);
 });
