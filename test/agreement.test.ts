@@ -132,7 +132,7 @@ test("sentences, memo and the text for a terminal say the plan's own cost and ha
   for (const {input} of presets) {
     const catalog = books.aws;
     const planned = plan({...input, priceBook: "aws"}, catalog);
-    const usd = formatUsd(planned.cost?.month.plan ?? Number.NaN);
+    const usd = formatUsd(planned.cost?.eachMonth.plan ?? Number.NaN);
     const made = memo([{letter: "a", name: "a", plan: planned, catalog}], catalog, new Date(TODAY));
     expect(costHeadline(planned, catalog)).toContain(`${usd} a month`);
     expect(planText(planned, catalog)).toContain(`${usd} a month`);

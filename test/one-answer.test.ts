@@ -25,7 +25,9 @@ test("first page, layouts, memo, order list, bill and JSON have the same cost, t
     const catalog = books[bookOfScenario(input)];
     const planned = plan(input, catalog);
     const [option] = memo([{letter: "a", name: "", plan: planned, catalog}], catalog, today).options;
-    const total = csvParse(orderCsv(planned, catalog, operations.orders, "2026-12-22").slice(1)).at(-1);
+    const total = csvParse(
+      orderCsv(planned, catalog, operations.orders, option?.years ?? expect.fail("is an option")).slice(1)
+    ).at(-1);
     const [line] = csvParse(billCsv(planned, catalog, "").slice(1));
     const costs = {
       layouts: layoutsOf(input, catalog).find(({isCurrent}) => isCurrent)?.plan.cost?.month.plan,

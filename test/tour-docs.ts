@@ -7,14 +7,14 @@ import type {GrowthInput} from "../src/lib/growth/fields.js";
 import {growthOf} from "../src/lib/growth/growth.js";
 import {growthHeadline} from "../src/lib/growth/headline.js";
 import {formatGrowth} from "../src/lib/growth/input.js";
+import {moneyRows} from "../src/lib/growth/money.js";
 import {costHeadline, headline} from "../src/lib/plan/headline.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
-import {costInterval} from "../src/lib/risk/risk.js";
-import {intervalWords} from "../src/lib/risk/summary.js";
+import {budgetOf} from "../src/lib/risk/budget.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {formatLink} from "../src/lib/scenario/link.js";
 import {limitUsed} from "../src/lib/sizing/limits.js";
-import {formatNumber} from "../src/lib/text/format.js";
+import {formatNumber, formatUsd} from "../src/lib/text/format.js";
 import {pricedCatalog} from "./library.js";
 
 const opening = `# A decision, step by step
@@ -61,7 +61,7 @@ function tourSteps(catalog: Catalog): TourStep[] {
   const ahead = growthOf(single, growth, catalog, "2026-12-01");
   const compared = [one, two].map((planned) => ({name: planned.scenario.name, plan: planned, catalog}));
   const lost = ({plan}: {plan: Plan}) => worstFailure(failureOf(plan, catalog), "region").message;
-  const interval = costInterval(one, catalog);
+  const inAll = ahead.money && moneyRows(ahead.money, catalog, budgetOf(ahead)).at(-1);
   return [
     {
       question: "What does the fleet need?",
@@ -77,7 +77,7 @@ function tourSteps(catalog: Catalog): TourStep[] {
     },
     {
       question: "How sure is that?",
-      answer: interval ? `USD a month: ${intervalWords(one.cost?.month.plan ?? 0, interval, catalog)}.` : "",
+      answer: inAll ? `${inAll.name}: ${formatUsd(inAll.usd)}, for ${inAll.notes.join(". ")}.` : "",
       next: "See which figure drives the range. That is the one to measure before the meeting.",
       link: `${at("pages/cost.html")}#uncertainty`
     },

@@ -1,52 +1,58 @@
+import {sum} from "d3-array";
 import {html} from "htl";
 import type {Catalog} from "../lib/catalog/tables.js";
-import {inWholeUsd} from "../lib/cost/cost.js";
-import {type Money, moneyRows} from "../lib/growth/money.js";
-import type {Range} from "../lib/model/estimates.js";
+import type {Cost} from "../lib/cost/cost.js";
+import {forAddedHosts, type Money, moneyRows, paidParts} from "../lib/growth/money.js";
 import type {Plan} from "../lib/plan/plan.js";
-import {extraCosts, type RollUp} from "../lib/plan/roll-up.js";
+import type {RollUp} from "../lib/plan/roll-up.js";
 import {formatNumber} from "../lib/text/format.js";
-import {number, paid} from "./table.js";
+import {number} from "./table.js";
 
-/**
- * What is paid at the start, each month after that, and in all: `moneyList(outlook.money, {catalog, budget})`. The budget is
- * `draws(input, {about: "budget", growth, today}, location.search)`, and has a line of its own, so that no figure changes.
- */
-export function moneyList(
-  money: Money | undefined,
-  {catalog, budget}: {readonly catalog: Pick<Catalog, "sentences">; readonly budget?: number | undefined}
-): HTMLElement {
-  if (!money) return html`<div hidden></div>`;
-  const rows = moneyRows(money, catalog, budget ?? "awaited").map(
-    ({name, usd, notes}) =>
-      html`<div><dt>${name}</dt><dd><b>${formatNumber(usd)}</b> <span>USD</span>${notes.map((note) => html`<small>${note}</small>`)}</dd></div>`
-  );
-  return html`<dl class="money">${rows}</dl>`;
+interface MoneyOptions {
+  readonly catalog: Pick<Catalog, "sentences">;
+  /** `draws(input, {about: "budget", growth, today}, location.search)`: it has a line of its own, so that no figure changes. */
+  readonly budget?: number | undefined;
+  /** The cost of the page's plan, which explains the figures that it has too. */
+  readonly cost?: Cost | undefined;
 }
 
-/** The cells of a column of whole USD that add up to their total; each part has its amount and the path of that in the plan. */
-export function usdCells(parts: readonly (readonly [usd: Range | null | undefined, path: string])[]) {
-  const whole = inWholeUsd(parts.map(([usd]) => usd?.plan ?? 0));
-  return parts.map(([usd, path], index) => (usd?.plan ? number(whole[index], `${path}.plan`) : ""));
+let shownBudget: number | undefined;
+
+/** The years of the page's plan, for its files: with the budget that the page shows, which is drawn here if it is not there yet. */
+export async function yearsShown({scenario}: Plan, catalog: Catalog) {
+  const {budgeted} = await import("../lib/risk/budget.js");
+  return budgeted(scenario, catalog, new Date().toISOString().slice(0, 10), location.search, shownBudget);
+}
+
+/** What is paid at the start, each month after that, and in all: `moneyList(outlook.money, {catalog, budget, cost})`. */
+export function moneyList(money: Money | undefined, {catalog, budget, cost}: MoneyOptions): HTMLElement {
+  shownBudget = budget;
+  if (!money) return html`<div hidden></div>`;
+  const rows = moneyRows(money, catalog, budget ?? "awaited").map(({name, usd, notes}, index) => {
+    const key = (["upfront", "eachMonth"] as const)[index];
+    const figure =
+      usd && key && Math.round(cost?.[key].plan ?? 0) === usd ? number(usd, `cost.${key}.plan`) : formatNumber(usd);
+    return html`<div><dt>${name.replace(/ (?=\d{4}$)/, "\u00a0")}</dt><dd><b>${figure}</b> <span>USD</span>${notes.map((note) => html`<small>${note}</small>`)}</dd></div>`;
+  });
+  return html`<dl class="money">${rows}</dl>`;
 }
 
 /**
  * The two columns of what is paid, for a table of the bill: `lines` has the cells for each of its sums, `besides` the rows of what
  * belongs to none, and they add up to `total`.
  */
-export function paidColumns(plan: Plan, sums: readonly RollUp[]) {
-  const extras = extraCosts(plan);
-  const of = (key: "atStart" | "eachMonth") =>
-    sums.map((sum) => [sum[key], `cost.byLine.${sum.condition}.${key}`] as const);
-  const starts = usdCells([
-    ...of("atStart"),
-    ...extras.map(({atStart, path}) => [atStart, path.replace(/month$/, "upfront")] as const)
-  ]);
-  const months = usdCells([...of("eachMonth"), ...extras.map(({month, path}) => [month, path] as const)]);
-  const cells = starts.map((start, index) => ({"USD at the start": start, "USD a month": months[index]}));
+export function paidColumns(plan: Plan, sums: readonly RollUp[], money?: Money) {
+  const parts = paidParts(plan, sums, money);
+  const cells = ({usd, paths}: {readonly usd: readonly number[]; readonly paths: readonly string[]}) => {
+    const [start, month] = usd.map((amount, index) =>
+      amount && paths[index] ? number(amount, `${paths[index]}.plan`) : amount || ""
+    );
+    return {"USD at the start": start, "USD a month": month};
+  };
+  const all = [0, 1].map((column) => sum(parts, ({usd}) => usd[column]));
   return {
-    lines: cells.slice(0, sums.length),
-    besides: extras.map(({name}, index) => ({name, ...cells[sums.length + index]})),
-    total: paid({atStart: plan.cost?.upfront, eachMonth: plan.cost?.eachMonth}, "cost", "upfront")
+    lines: parts.slice(0, sums.length).map(cells),
+    besides: parts.slice(sums.length).map((part) => ({name: part.name, ...cells(part)})),
+    total: cells({usd: all, paths: [forAddedHosts(plan, money) ? "" : "cost.upfront", "cost.eachMonth"]})
   };
 }

@@ -14,7 +14,7 @@ interface Ahead {
 }
 
 /** The room beside what to do, whose numbers stand on the axis of time; `pages` is the way to the other pages. */
-export function roomAndSteps(ahead: Ahead, today: string, pages = "./"): HTMLElement {
+export function roomAndSteps(ahead: Pick<Ahead, "room" | "actions">, today: string, pages = "./"): HTMLElement {
   return html`<div class="plan"><div id="steps">${roomChart(ahead)}</div><section id="purchases"><h2>What to do, and when</h2>${stepList(ahead.actions, today, pages)}</section></div>`;
 }
 
@@ -34,7 +34,7 @@ const MOST_ROOM = 4;
 const margins = {marginLeft: 48, marginRight: 52, marginTop: 28, marginBottom: 66};
 
 /** The fleet against the room there is for it, both in clusters. */
-function roomChart({room, actions}: Ahead): HTMLElement {
+function roomChart({room, actions}: Pick<Ahead, "room" | "actions">): HTMLElement {
   const {enough, months, shortages} = room;
   const [first, last] = [months[0], months.at(-1)];
   if (!first || !last) return html`<div hidden></div>`;

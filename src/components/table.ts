@@ -18,16 +18,6 @@ export function number(value: number | null | undefined, path: string, write = f
 export const planned = (range: Range | undefined, path: string, write?: (value: number) => string) =>
   number(range?.plan, `${path}.plan`, write);
 
-/** USD that are paid for something at the start, where that is anything, and each month after that; `path` names it in the plan. */
-export const paid = (
-  {atStart, eachMonth}: {readonly atStart: Range | undefined; readonly eachMonth: Range | undefined},
-  path: string,
-  start = "atStart"
-) => ({
-  "USD at the start": atStart?.plan ? planned(atStart, `${path}.${start}`, wholeUsd) : "",
-  "USD a month": planned(eachMonth, `${path}.eachMonth`, wholeUsd)
-});
-
 export const wholeUsd = (usd: number) => formatNumber(Math.round(usd));
 
 type Cell = Node | string | number | undefined;

@@ -1,3 +1,4 @@
+import {readFileSync} from "node:fs";
 import type {Browser, BrowserContextOptions, Locator, Page, Request} from "playwright-core";
 import {inject, onTestFinished} from "vitest";
 import {launchBrowser} from "../../scripts/browser.js";
@@ -98,6 +99,13 @@ export async function openAll(page: Page, selector: string): Promise<void> {
     for (const details of all as HTMLDetailsElement[]) details.open = true;
   });
   await frame(page);
+}
+
+/** The text of a file of the page, which may stand under the button "Download". */
+export async function downloadOf(page: Page, name: string): Promise<string> {
+  await openAll(page, ".downloads");
+  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", {name}).click()]);
+  return readFileSync(await file.path(), "utf8");
 }
 
 /** How many sheets of paper a page takes. */

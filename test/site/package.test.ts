@@ -209,7 +209,7 @@ test("the action and the template write one comment of what changes, and fail on
   ]);
   expect(comments).toHaveLength(2);
   expect(comments[1]?.body).toMatch(
-    /900 clusters.*\| Cost, USD\/month \| [\d,.]+ \| [\d,.]+ \(\+.*used \|.*\*\*Fails\.\*\*/s
+    /900 clusters.*\| Cost spread over the years, USD\/month \| [\d,.]+ \| [\d,.]+ \(\+.*used \|.*\*\*Fails\.\*\*/s
   );
 
   const merge = {GITLAB_CI: "true", CI_API_V4_URL: address, CI_PROJECT_ID: "5", CI_MERGE_REQUEST_IID: "9"};

@@ -10,6 +10,7 @@ import {withIdleCost} from "../growth/limits.js";
 import {milestonesForm, readMilestones} from "../growth/milestones-table.js";
 import {isInClass} from "../plan/capacity.js";
 import {type Plan, plan} from "../plan/plan.js";
+import {budgetOf} from "../risk/budget.js";
 import {type GrowthRisk, growthParameters} from "../risk/growth-chances.js";
 import {growthRisk} from "../risk/growth-risk.js";
 import {parametersOf, type Uncertainty} from "../risk/parameters.js";
@@ -42,7 +43,7 @@ export async function grow(
 }
 
 function written(
-  {format, rows}: GrowArguments,
+  {format, rows, uncertainty}: GrowArguments,
   ahead: GrowthAhead,
   risk: GrowthRisk | undefined,
   catalog: Catalog,
@@ -50,7 +51,7 @@ function written(
 ): string {
   if (format === "json") return `${JSON.stringify({...growthJson(ahead, catalog), ...(risk && {risk})}, null, 2)}\n`;
   if (format === "table")
-    return `${[growthText(ahead, catalog), ...(risk ? [growthRiskText(risk, ahead, catalog)] : [])].join("\n\n")}\n`;
+    return `${[growthText(ahead, catalog, budgetOf(ahead, uncertainty)), ...(risk ? [growthRiskText(risk, ahead, catalog)] : [])].join("\n\n")}\n`;
   if (rows === "months") return growthCsv(ahead, catalog, link, risk?.bands);
   return (rows === "purchases" ? purchasesCsv : paymentsCsv)(ahead, catalog, link);
 }

@@ -72,7 +72,7 @@ Flags (one FILE can be -, for standard input):
   --draws N, --seed N    risk, grow: how many plans are drawn, ${riskFields.draws.default} by default, and from which seed
   --outcome WHAT         risk: the figure whose drivers are shown; ${riskOutcomes.join(", ")}, or limit/ID such as limit/etcd-db
   --rows WHAT            what the rows of CSV are; grow: ${growRows.join(", ")}; risk: ${riskRows.join(", ")}
-  --needed-by DATE       plan: the day for the last column of --format order, such as 2027-01-31; today by default
+  --needed-by DATE       plan: when --format order is needed, such as 2027-01-31; by default as soon as it can come
   --today DATE           grow: orders due before this day are late, such as 2027-01-31; today by default
   --regions-count AXIS   sweep: how many regions with equal shares, such as 1..5
   --shard I/N            sweep: only part I of N, from 1; all parts in order make up the whole

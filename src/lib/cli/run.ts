@@ -9,11 +9,13 @@ import {parametersCsv, riskCsv, riskText, tornadoCsv} from "../export/risk.js";
 import {explanationJson, explanationText, planText} from "../export/terminal.js";
 import {explainWithFailure} from "../failure/failure.js";
 import {isGrowing} from "../growth/fleet.js";
+import {growthOf} from "../growth/growth.js";
 import {actionText, aheadOf} from "../growth/outlook.js";
 import {roomNow} from "../growth/room.js";
 import {isInClass} from "../plan/capacity.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {optionalTiers} from "../plan/tiers.js";
+import {budgeted} from "../risk/budget.js";
 import {parametersOf} from "../risk/parameters.js";
 import {outcomesOf} from "../risk/questions.js";
 import {costInterval, riskOf} from "../risk/risk.js";
@@ -75,10 +77,10 @@ export async function run(typed: Running, catalog: Catalog, files: Files): Promi
   const planned = plan(input, priced);
   if (command.name === "plan") {
     await sayOfNodes(planned, priced, files);
-    const {format, today = files.today, neededBy = today, failOn} = command;
+    const {format, today = files.today, neededBy, failOn} = command;
     const output =
       format === "order"
-        ? orderCsv(planned, priced, files.operations.orders, neededBy, aheadOf(planned.scenario, priced, today))
+        ? orderCsv(planned, priced, files.operations.orders, budgeted(input, priced, today), neededBy)
         : formatPlan(planned, input, format, priced, today);
     return {output, over: overText(planned, catalog, failOn)};
   }
@@ -122,8 +124,9 @@ async function compared(command: Extract<Running, {name: "compare"}>, catalog: C
     const scenario = checked(own, input);
     const priced = await withPrices(scenario, catalog, books);
     const planned = plan(scenario, priced);
-    const ahead = aheadOf(planned.scenario, priced, command.today ?? files.today);
-    plans.push({name: own.name || name, plan: planned, catalog: priced, ...(ahead && {ahead})});
+    const today = command.today ?? files.today;
+    const [ahead, {money}] = [aheadOf(planned.scenario, priced, today), growthOf(scenario, {}, priced, today)];
+    plans.push({name: own.name || name, plan: planned, catalog: priced, money, ...(ahead && {ahead})});
   }
   const last = plans.at(-1);
   return {output: comparisonText(plans, format, catalog), over: last ? overText(last.plan, catalog, failOn) : ""};
@@ -170,14 +173,13 @@ function formatPlan(
   catalog: Catalog,
   today: string
 ): string {
-  const interval = costInterval(planned, catalog);
-  if (format === "csv") return billCsv(planned, catalog, formatLink(input, catalog), interval);
+  if (format === "csv") return billCsv(planned, catalog, formatLink(input, catalog), costInterval(planned, catalog));
   if (format === "table") {
     const ahead = aheadOf(planned.scenario, catalog, today);
     const own = ownHostsOf(planned, catalog);
-    return `${[planText(planned, catalog, interval, optionalTiers(planned, catalog)), roomText(ahead?.room ?? roomNow(planned.scenario, catalog)), own ? ownHostsWords(own, catalog) : "", ahead ? aheadText(ahead, today) : ""].filter(Boolean).join("\n\n")}\n`;
+    return `${[planText(planned, catalog, budgeted(input, catalog, today), optionalTiers(planned, catalog)), roomText(ahead?.room ?? roomNow(planned.scenario, catalog)), own ? ownHostsWords(own, catalog) : "", ahead ? aheadText(ahead, today) : ""].filter(Boolean).join("\n\n")}\n`;
   }
-  return planFileText(planned, catalog, interval, today);
+  return planFileText(planned, catalog, costInterval(planned, catalog), today);
 }
 
 async function fromFile(

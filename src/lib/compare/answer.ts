@@ -2,7 +2,7 @@ import {least} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {termWords} from "../cost/cost.js";
 import {say} from "../model/say.js";
-import {infeasibleText, isInfeasible} from "../plan/headline.js";
+import {infeasibleText, isInfeasible, isSpread, paidWords} from "../plan/headline.js";
 import {hardwareOf} from "../plan/plan.js";
 import type {Compared} from "./compare.js";
 
@@ -10,12 +10,12 @@ import type {Compared} from "./compare.js";
 export function answer(compared: readonly Compared[], catalog: Catalog): string {
   const possible = compared.filter(({plan}) => !isInfeasible(plan));
   const cheapest = least(possible, ({plan}) => plan.cost?.month.plan ?? Number.NaN);
-  const each = possible.map(({name, plan}) => {
-    const usd = plan.cost && Math.round(plan.cost.month.plan);
-    return say(catalog, "compared-takes", {name, nodes: hardwareOf(plan).nodes.plan, usd});
-  });
+  const each = possible.map(({name, plan, money}) =>
+    say(catalog, "compared-takes", {name, nodes: hardwareOf(plan).nodes.plan, paid: paidWords(plan, catalog, money)})
+  );
+  const told = {name: cheapest?.name, isSpread: possible.some(({plan: {cost}}) => cost && isSpread(cost))};
   return [
-    ...(cheapest && possible.length > 1 ? [say(catalog, "compared-cheapest", {name: cheapest.name})] : []),
+    ...(cheapest && possible.length > 1 ? [say(catalog, "compared-cheapest", told)] : []),
     ...(possible.length ? each : [say(catalog, "compared-none")]),
     ...compared.flatMap(({name, plan}) => infeasibleText(plan, catalog, name) || [])
   ].join(" ");

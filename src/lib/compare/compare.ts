@@ -1,12 +1,13 @@
 import {commitmentWords} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type Role, roles} from "../catalog/vocabulary.js";
-import {FLEET} from "../cost/cost.js";
+import {FLEET, inWholeUsd} from "../cost/cost.js";
 import {hardwareNames} from "../cost/hardware.js";
 import {priceDates} from "../cost/notices.js";
 import {failureOf} from "../failure/failure.js";
 import {failureScopes} from "../failure/losses.js";
 import {type FailureRow, minutesWithoutManagement, worstFailure} from "../failure/messages.js";
+import type {Money} from "../growth/money.js";
 import type {Ahead} from "../growth/outlook.js";
 import {isNoBetter, type LayoutOption, layoutsOf} from "../layout/layouts.js";
 import type {Notice} from "../model/bill.js";
@@ -27,6 +28,7 @@ export interface Compared {
   readonly catalog: Catalog;
   /** What comes until the day that the scenario names; missing without a number to grow to. */
   readonly ahead?: Ahead;
+  readonly money?: Money | undefined;
 }
 
 export const comparedFigures = {
@@ -40,9 +42,11 @@ export const comparedFigures = {
   memoryGiB: {label: "Memory needed", unit: "GiB"},
   storageGB: {label: "Block storage", unit: "GB"},
   objectTB: {label: "Object storage", unit: "TB"},
-  usdPerMonth: {label: "Cost", unit: "USD/month"},
+  usdPerMonth: {label: "Cost spread over the years", unit: "USD/month"},
   usdAtStart: {label: "Paid at the start", unit: "USD"},
-  usdAhead: {label: "Cost of all months planned", unit: "USD"},
+  usdEachMonth: {label: "Paid each month after", unit: "USD"},
+  usdInAll: {label: "Paid in all", unit: "USD"},
+  usdAhead: {label: "Spread cost of all months planned", unit: "USD"},
   clustersDown: {label: "Workload clusters that go down", unit: ""},
   clustersUnmanaged: {label: "Workload clusters that cannot be changed", unit: ""},
   recoveryMinutes: {label: "Management restored after", unit: "min"},
@@ -65,7 +69,8 @@ const totalFigures = {
   storageGB: {path: "totals.storageGB", of: ({totals}) => totals.storageGB},
   objectTB: {path: "totals.objectTB", of: ({totals}) => totals.objectTB},
   usdPerMonth: {path: "cost.month", of: ({cost}) => cost?.month},
-  usdAtStart: {path: "cost.upfront", of: ({cost}) => cost?.upfront}
+  usdAtStart: {path: "cost.upfront", of: ({cost}) => cost?.upfront},
+  usdEachMonth: {path: "cost.eachMonth", of: ({cost}) => cost?.eachMonth}
 } as const satisfies Partial<
   Record<ComparedFigure, {readonly path: string; readonly of: (plan: Plan) => Range | undefined}>
 >;
@@ -185,14 +190,39 @@ export function compareFailures(compared: readonly Compared[]): ComparedRow[] {
 }
 
 export function compareAll(compared: readonly Compared[]): ComparedRow[] {
-  const all = compared.map(({ahead}) => ahead?.outlook.total);
-  const months = comparedRow(
-    "total",
-    "",
-    "usdAhead",
-    all.map((usd) => (usd === undefined ? undefined : fixedRange(usd)))
+  const row = (figure: ComparedFigure, all: readonly (number | undefined)[]) =>
+    comparedRow(
+      "total",
+      "",
+      figure,
+      all.map((usd) => (usd === undefined ? undefined : fixedRange(usd)))
+    );
+  const inAll = row(
+    "usdInAll",
+    compared.map(({money}) => money?.total)
   );
-  return [...compare(compared.map(({plan}) => plan)), ...present([months]), ...compareFailures(compared)];
+  const spread = row(
+    "usdAhead",
+    compared.map(({ahead}) => ahead?.outlook.total)
+  );
+  return [...compare(compared.map(({plan}) => plan)), ...present([inAll, spread]), ...compareFailures(compared)];
+}
+
+/** Rows to be read: amounts in whole USD, of which those of the roles add up to their total. */
+export function withoutCents(rows: readonly ComparedRow[]): ComparedRow[] {
+  const parts = rows.filter(({level, figure}) => level === "role" && figure === "usdPerMonth");
+  return rows.map((row) => {
+    if (!comparedFigures[row.figure].unit.startsWith("USD")) return row;
+    const among = parts.includes(row) ? parts : [row];
+    const whole = (index: number) =>
+      inWholeUsd(among.map(({values}) => values[index]?.plan ?? 0))[among.indexOf(row)] ?? 0;
+    return comparedRow(
+      row.level,
+      row.id,
+      row.figure,
+      row.values.map((value, index) => value && only(whole(index)))
+    );
+  });
 }
 
 /** How far a value lies from the base's, with its sign, and in per cent of it: "+12 (+4 %)"; "same" for none. */

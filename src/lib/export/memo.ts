@@ -3,9 +3,10 @@ import {prepaidTerm} from "../compare/answer.js";
 import {lastingRow, type Memo, type MemoOption, recommendation} from "../compare/memo.js";
 import {failureScopes} from "../failure/losses.js";
 import {scopeWords} from "../failure/messages.js";
-import {managersWords, orderWords} from "../plan/headline.js";
+import {moneyRows} from "../growth/money.js";
+import {isSpread, managersWords, orderWords} from "../plan/headline.js";
 import {limitUsed} from "../sizing/limits.js";
-import {BYTE_ORDER_MARK, type Cell, formatCsvLine} from "../text/format.js";
+import {BYTE_ORDER_MARK, type Cell, formatCsvLine, formatUsd} from "../text/format.js";
 
 interface OptionRow {
   readonly name: string;
@@ -14,22 +15,14 @@ interface OptionRow {
   readonly note?: (option: MemoOption) => string;
 }
 
-export const MONTH = "USD a month";
-
 export function optionRows(options: readonly MemoOption[]): OptionRow[] {
-  const isPaidUpfront = options.some(({plan: {cost}}) => cost && cost.upfront.plan > 0);
   return [
     {name: "What it is", of: ({plan, catalog}) => managersWords(plan, catalog)},
     ...(options.some(({obstacle}) => obstacle)
       ? [{name: "Can be built", of: ({obstacle}: MemoOption) => obstacle || "yes"}]
       : []),
     {name: "Buy", of: ({plan: {bought}}) => (bought ? orderWords(bought) : "loading")},
-    {name: MONTH, of: (option) => usd(option, "month")},
-    {name: "USD a year", of: (option) => usd(option, "year")},
-    ...(isPaidUpfront
-      ? [{name: "USD paid at the start", of: (option: MemoOption) => usd(option, "upfront"), note: prepaidTerm}]
-      : []),
-    ...yearsRows(options),
+    ...paidRows(options),
     ...failureScopes.map((scope) => ({
       name: `If ${scopeWords[scope]} fails`,
       of: ({losses}: MemoOption) => losses[scope]
@@ -39,24 +32,35 @@ export function optionRows(options: readonly MemoOption[]): OptionRow[] {
   ];
 }
 
-function yearsRows(options: readonly MemoOption[]): OptionRow[] {
-  const until = options.find(({years}) => years)?.years?.until;
-  const spent = ({years}: MemoOption) => (years?.usd === undefined ? "" : Math.round(years.usd));
-  return until ? [{name: `USD until ${until}`, of: spent}] : [];
-}
-
-function usd({plan: {cost}}: MemoOption, key: "month" | "year" | "upfront"): number | string {
-  return cost ? Math.round(cost[key].plan) : "loading";
+/** The three figures; a day that is not that of the first option stands below its figure. What is spread comes last. */
+function paidRows(options: readonly MemoOption[]): OptionRow[] {
+  const rowsOf = ({money, catalog}: MemoOption) => (money ? moneyRows(money, catalog) : []);
+  const paid = options
+    .slice(0, 1)
+    .flatMap(rowsOf)
+    .map(({name}, index): OptionRow => {
+      const own = (option: MemoOption) => rowsOf(option)[index];
+      const otherDay = (option: MemoOption) => (own(option)?.name === name ? "" : (own(option)?.name ?? ""));
+      return {name: `${name} (USD)`, of: (option) => own(option)?.usd ?? "", note: index ? otherDay : prepaidTerm};
+    });
+  const spread = {
+    name: "Spread over the years (USD a month)",
+    of: ({plan}: MemoOption) => Math.round(plan.cost?.month.plan ?? 0)
+  };
+  return options.some(({plan: {cost}}) => cost && isSpread(cost)) ? [...paid, spread] : paid;
 }
 
 export function memoCells(
   {title, date, options, fleet, unknowns, restsOn}: Memo,
   reason: string,
-  catalog: Catalog
+  catalog: Catalog,
+  budget?: number
 ): Cell[][] {
+  const inAll = options[0]?.money && moneyRows(options[0].money, catalog, budget).at(-1);
   return [
     [title, date],
     ["Recommended", recommendation(options, fleet, catalog)],
+    ...(inAll ? [[inAll.name, `${formatUsd(inAll.usd)}: ${inAll.notes.join(". ")}`]] : []),
     ...(reason ? [["Why", reason]] : []),
     [],
     ["Option", ...options.map(({letter, name}) => `${letter.toUpperCase()}: ${name}`)],

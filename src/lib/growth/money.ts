@@ -1,10 +1,15 @@
 import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {licencesOf, paidOnce} from "../cost/cost.js";
+import {inWholeUsd, licencesOf, paidOnce} from "../cost/cost.js";
+import {fixedRange} from "../model/estimates.js";
 import {say} from "../model/say.js";
+import {sumOfCents} from "../model/sums.js";
+import {isOnExistingHosts} from "../plan/headline.js";
+import type {Plan} from "../plan/plan.js";
+import {extraCosts, type RollUp} from "../plan/roll-up.js";
 import {dateText} from "./dates.js";
 import type {GrowthMonth} from "./inventory.js";
-import type {Payment} from "./purchases.js";
+import {type Payment, paymentRows} from "./purchases.js";
 
 /**
  * What is paid for a growing fleet from its start to the day that is looked ahead to, in USD: `atStart + allMonths + later`
@@ -19,6 +24,8 @@ export interface Money {
   readonly eachMonth: number;
   /** The same on the day that is looked ahead to. */
   readonly lastMonth: number;
+  /** What of each are costs that the scenario names. */
+  readonly ownEachMonth: number;
   /** In all months before that day, which come to more as the fleet grows. */
   readonly allMonths: number;
   /** At once after the start: for more than there was, and in place of what has run out. */
@@ -46,6 +53,7 @@ export function moneyOf(months: readonly GrowthMonth[], payments: readonly Payme
     ownAtStart: paidOnce(first.plan.cost),
     eachMonth: first.paid.byMonth,
     lastMonth: last.paid.byMonth,
+    ownEachMonth: first.plan.cost.byKind.find(({id}) => id === "own")?.month.plan ?? 0,
     allMonths: usd(years, ({byMonth}) => byMonth),
     later: usd(years, ({bought, renewed}) => bought + renewed),
     total: usd(payments, ({total}) => total),
@@ -67,6 +75,8 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
     until: dateText(money.until),
     isPaid: whole("atStart") > 0,
     own: whole("ownAtStart"),
+    ownEachMonth: Math.round(money.ownEachMonth),
+    hasTerms: !money.isOnHosts && money.atStart > money.ownAtStart,
     lastMonth: whole("lastMonth") !== whole("eachMonth") && whole("lastMonth"),
     later: whole("later"),
     budget: budget !== "awaited" && budget
@@ -81,4 +91,53 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
     row("month", whole("eachMonth")),
     row("total", whole("total"), ...(budget ? ["budget"] : []))
   ];
+}
+
+/** What is paid when, in whole USD that add up across and down to the three figures: the months take their rounding. */
+export function paidByYear(payments: readonly Payment[]) {
+  const [start, ...rows] = paymentRows(payments);
+  const [years, all] = [rows.slice(0, -1), rows.at(-1)];
+  if (!start || !all) return [];
+  const atOnce = [Math.round(start.total), ...inWholeUsd(years.map(({bought, renewed}) => bought + renewed))];
+  const byMonth = [
+    0,
+    ...inWholeUsd(
+      years.map(({byMonth}) => byMonth),
+      Math.round(all.total) - sum(atOnce)
+    )
+  ];
+  return [start, ...rows].map(({name}, index) => {
+    const [once, monthly] = [atOnce[index] ?? sum(atOnce), byMonth[index] ?? sum(byMonth)];
+    return {When: name, "At once": once, "By the month": monthly, "In all": once + monthly};
+  });
+}
+
+/** USD of the start for hosts that join those that are there, of which a plan's own cost knows nothing. */
+export function forAddedHosts({cost}: Pick<Plan, "cost">, money: Money | undefined): number {
+  return money && cost && isOnExistingHosts(cost) ? sumOfCents.apply(money.atStart, -cost.upfront.plan) : 0;
+}
+
+/**
+ * What is paid for sums of the bill, and then for what belongs to none, in whole USD that add up to the first two figures.
+ * `paths` name the amounts in the plan, where it has them.
+ */
+export function paidParts(plan: Plan, sums: readonly RollUp[], money?: Money) {
+  const added = forAddedHosts(plan, money);
+  const parts = [
+    ...sums.map(({name, atStart, eachMonth, condition}) => {
+      const paths = [`cost.byLine.${condition}.atStart`, `cost.byLine.${condition}.eachMonth`];
+      return {name, atStart, eachMonth, paths};
+    }),
+    ...extraCosts(plan).map(({name, atStart, month, path}) => ({
+      name,
+      atStart,
+      eachMonth: month,
+      paths: [path.replace(/month$/, "upfront"), path]
+    })),
+    ...(added ? [{name: "Hosts that you add", atStart: fixedRange(added), eachMonth: null, paths: []}] : [])
+  ];
+  const [starts, months] = (["atStart", "eachMonth"] as const).map((key) =>
+    inWholeUsd(parts.map((part) => part[key]?.plan ?? 0))
+  );
+  return parts.map(({name, paths}, index) => ({name, paths, usd: [starts?.[index] ?? 0, months?.[index] ?? 0]}));
 }

@@ -1,12 +1,15 @@
 import {max, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {growthAt, scenarioAt} from "../growth/fleet.js";
-import type {GrowthAhead} from "../growth/growth.js";
+import {type GrowthAhead, growthOf} from "../growth/growth.js";
+import {parseGrowth} from "../growth/input.js";
 import {plan} from "../plan/plan.js";
-import {toThreeDigits} from "../text/format.js";
+import type {ScenarioInput} from "../scenario/fields.js";
 import {drawnPlansAt} from "./growth-risk.js";
-import {certainAsData, type Uncertainty} from "./parameters.js";
-import {summaryOf} from "./summary.js";
+import {parseUncertainty} from "./link.js";
+import {validSpreads} from "./marks.js";
+import {certainAsData, parametersOf, type Uncertainty} from "./parameters.js";
+import {roundDrawn, summaryOf} from "./summary.js";
 
 /**
  * USD within which all that is paid stays in nine of ten draws, to three digits and never below the plan's own; undefined
@@ -14,8 +17,7 @@ import {summaryOf} from "./summary.js";
  * that those pay at once, and months as much as theirs together.
  */
 export function budgetOf(
-  {growth, money}: Pick<GrowthAhead, "growth" | "money">,
-  catalog: Catalog,
+  {growth, money, catalog}: GrowthAhead,
   uncertainty: Uncertainty = certainAsData
 ): number | undefined {
   if (!money) return undefined;
@@ -30,5 +32,21 @@ export function budgetOf(
     const purchases = dearer("upfront", draw, max) || dearer("month", draw, max) || 1;
     return (money.atStart + money.later) * purchases + money.allMonths * (dearer("eachMonth", draw, sum) || 1);
   });
-  return Math.max(Math.round(money.total), toThreeDigits(summaryOf(totals)?.p90 ?? 0));
+  return Math.max(Math.round(money.total), roundDrawn(summaryOf(totals)?.p90 ?? 0));
+}
+
+/** The same with what a link says of how sure figures are; marks that the plan cannot have are left out. */
+export function budgetFor(ahead: GrowthAhead, query: string): number | undefined {
+  const {uncertainty} = parseUncertainty(query);
+  const {marks} = validSpreads(
+    uncertainty.marks,
+    parametersOf(plan(ahead.growth.scenario, ahead.catalog), ahead.catalog, {})
+  );
+  return budgetOf(ahead, {...uncertainty, marks});
+}
+
+/** The years of a fleet, which grows as a link says, with their budget. */
+export function budgeted(input: ScenarioInput, catalog: Catalog, today: string, query = "", known?: number) {
+  const ahead = growthOf(input, parseGrowth(query).input, catalog, today);
+  return Object.assign(ahead, {budget: known ?? budgetFor(ahead, query)});
 }

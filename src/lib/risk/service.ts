@@ -5,7 +5,7 @@ import {growthOf} from "../growth/growth.js";
 import {parseGrowth} from "../growth/input.js";
 import {once} from "../model/once.js";
 import {plan} from "../plan/plan.js";
-import {budgetOf} from "./budget.js";
+import {budgetFor} from "./budget.js";
 import type {GrowthRisk} from "./growth-chances.js";
 import {growthRisk} from "./growth-risk.js";
 import {parseUncertainty} from "./link.js";
@@ -56,9 +56,7 @@ export function riskService(tables: RiskTables): RiskService {
       return question.about === "answer" ? firstAnswer(ahead) : overviewOf(ahead);
     }
     if (question.about === "money") return {money: ahead.money, payments: ahead.payments};
-    const {uncertainty: asked} = parseUncertainty(uncertainty);
-    const {marks} = validSpreads(asked.marks, parametersOf(plan(input, catalog), catalog, {}));
-    return budgetOf(ahead, catalog, {...asked, marks});
+    return budgetFor(ahead, uncertainty);
   }
 
   return {answer: answer as RiskService["answer"]};

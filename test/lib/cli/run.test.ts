@@ -85,7 +85,7 @@ test("headroom plan prices the plan by the book of the scenario, or by one's own
   const onAws = JSON.parse(await runHeadroom("plan --clusters 60 --price-book aws --commitment 3yr"));
   expect(onAws.cost).toMatchObject({currency: "USD", priceBook: "aws", commitment: "3yr", ownBook: ""});
   expect(await runHeadroom("plan --clusters 60 --format table")).toMatch(
-    /^This plan costs [\d,]+ USD \(.*\) a month on your own hardware/m
+    /^This plan costs ([\d,]+ USD at the start and )?[\d,]+ USD a month on your own hardware/m
   );
   const book = formatPriceBook(await priceBook("onprem"));
   const dearer = book.replace(/^(onprem\/server-usd,.*?,)30000,35000,52500,/m, "$130000,50000,52500,");

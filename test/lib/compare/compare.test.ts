@@ -88,14 +88,14 @@ test("a comparison says what is paid at the start, wherever it is read", async (
   const paid = [0, 5_995.39 + 3_996.93, 4 * 14_700];
   const row = compare(compared.map(({plan}) => plan)).find(({figure}) => figure === "usdAtStart");
   expect(row?.values.map((value) => value?.plan)).toEqual(paid);
-  // 9,992 / 36 = 278 for machines, 5 disks of 94 GiB at 0.089167 = 42, a load balancer at 0.0225 an hour = 16, three NAT
-  // gateways at 0.048 = 105 with three addresses at 0.005 = 11, and 144 GB between zones at 0.01 = 1
+  // each month 5 disks of 94 GiB at 0.089167 = 41.9, a load balancer at 0.0225 an hour = 16.4, three NAT
+  // gateways at 0.048 = 105.1 with three addresses at 0.005 = 11, and 144 GB between zones at 0.01 = 1.4
   expect(answer(compared, catalog)).toMatch(
-    /^committed costs least\. .* committed has 5 nodes and costs 453 USD a month\./
+    /^committed costs least, with .* spread .* committed has 5 nodes and costs 9,992 USD at the start and 176 USD a month\./
   );
-  expect(compareText(compared)).toMatch(/total +Paid at the start, USD +0 +9,992\.32 +\+9,992\.32 +58,800 /);
+  expect(compareText(compared)).toMatch(/total +Paid at the start, USD +0 +9,992 +\+9,992 +58,800 /);
   expect(changeMarkdown(compared, catalog)).toContain(
-    "| Paid at the start, USD | 0 | 9,992.32 (+9,992.32) | 58,800 (+58,800) |"
+    "| Paid at the start, USD | 0 | 9,992 (+9,992) | 58,800 (+58,800) |"
   );
   const records = compareRecords(compared, catalog).filter(({figure}) => figure === "usdAtStart");
   expect(records.map((record) => record.plan)).toEqual(paid);

@@ -1,7 +1,9 @@
+import {sum} from "d3";
 import {expect, test} from "vitest";
 import {layoutsToDecide} from "../../../src/lib/compare/compare.js";
 import {scenarioNames} from "../../../src/lib/compare/comparison.js";
 import {lastingRow, memo, recommendation} from "../../../src/lib/compare/memo.js";
+import {addMonths, dateText, firstOfNextMonth} from "../../../src/lib/growth/dates.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatUsd} from "../../../src/lib/text/format.js";
@@ -35,11 +37,16 @@ test("recommendation(options) names the picked one with its cost, and what more 
   const {options, fleet} = memo([optionOf("a", inCloud, cloud), optionOf("b", several, cloud)], priced, today);
   const [a = 0, b = 0] = options.map(({plan: {cost}}) => cost?.month.plan);
   expect(b).toBeGreaterThan(a);
+  // on demand nothing is paid at once, and all that is paid is the plans of the months
+  const [inA = 0, inB = 0] = options.map(({years}) =>
+    Math.round(sum(years.months.slice(0, -1), ({plan}) => plan.cost?.month.plan))
+  );
+  const until = `until ${dateText(addMonths(firstOfNextMonth(today.toISOString()), 36))}`;
   expect(recommendation(options, fleet, priced)).toBe(
-    `We recommend A: One, one management cluster, for ${formatUsd(a)} a month. It costs least. It has the fewest nodes to run. This is for ${fleet}. Fleet management survives the loss of a zone, but not of a management cluster or a region. B costs ${formatUsd(b - a)} a month more, and also survives the loss of a management cluster.`
+    `We recommend A: One, one management cluster, for ${formatUsd(a)} a month. It costs least ${until}. It has the fewest nodes to run. This is for ${fleet}. Fleet management survives the loss of a zone, but not of a management cluster or a region. B costs ${formatUsd(inB - inA)} more ${until}, and also survives the loss of a management cluster.`
   );
   expect(recommendation(options.toReversed(), fleet, priced)).toBe(
-    `We recommend B: 3 management clusters in 1 region, for ${formatUsd(b)} a month. This is for ${fleet}. ${options[1]?.survives} A costs ${formatUsd(b - a)} a month less, but does not survive the loss of a management cluster.`
+    `We recommend B: 3 management clusters in 1 region, for ${formatUsd(b)} a month. This is for ${fleet}. ${options[1]?.survives} A costs ${formatUsd(inB - inA)} less ${until}, but does not survive the loss of a management cluster.`
   );
   const smaller = memo([optionOf("a", inCloud, cloud), optionOf("b", {clusters: 10}, cloud)], priced, today);
   expect(recommendation(smaller.options, fleet, priced), "another fleet").not.toContain("less");

@@ -1,7 +1,13 @@
+import {sum} from "d3";
 import fc from "fast-check";
+import {strFromU8, unzipSync} from "fflate";
 import {expect, test} from "vitest";
+import {orderXlsx} from "../../../src/lib/export/cost-xlsx.js";
 import {orderRows} from "../../../src/lib/export/order.js";
+import {addMonths} from "../../../src/lib/growth/dates.js";
+import {growthOf} from "../../../src/lib/growth/growth.js";
 import {plan} from "../../../src/lib/plan/plan.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
 import {operations, pricedCatalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
@@ -14,29 +20,112 @@ const books = {
   azure: await pricedCatalog("azure")
 };
 
+const TODAY = "2026-12-21";
+const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0));
+
+function orderOf(input: ScenarioInput, horizon = 1) {
+  const catalog = books[bookOfScenario(input)];
+  return [plan(input, catalog), catalog, operations.orders, growthOf(input, {horizon}, catalog, TODAY)] as const;
+}
+
 test("orderRows(plan) adds up to the plan's cost to the cent, for any scenario", () => {
   fc.assert(
     fc.property(scenario, (input) => {
-      const catalog = books[bookOfScenario(input)];
-      const planned = plan(input, catalog);
-      const rows = orderRows(planned, catalog, operations.orders, "2027-01-01");
-      const total = rows.at(-1);
-      const cents = (key: "month" | "upfront") =>
-        rows.slice(0, -1).reduce((sum, row) => sum + Math.round(row[key] * 100), 0);
-      for (const {unit, quantity, unitPrice, month} of rows.filter(({unit}) => unit !== "options"))
-        if (unit) expect(Math.round(quantity * unitPrice * 100)).toBe(Math.round(month * 100));
-      expect(total).toMatchObject({month: planned.cost?.month.plan, upfront: planned.cost?.upfront.plan});
-      expect([cents("month"), cents("upfront")]).toEqual([
-        Math.round((total?.month ?? 0) * 100),
-        Math.round((total?.upfront ?? 0) * 100)
-      ]);
+      const order = orderOf(input);
+      const [{cost}] = order;
+      const rows = orderRows(...order);
+      for (const {quantity = 0, ...row} of rows.slice(0, -1))
+        expect(
+          [row.unitPrice, row.unitUpfront, row.unitEachMonth].map((price = 0) => inCents(quantity * price))
+        ).toEqual([row.month, row.upfront, row.eachMonth].map(inCents));
+      for (const key of ["month", "upfront", "eachMonth"] as const) {
+        expect(rows.at(-1)?.[key]).toBe(cost?.[key].plan);
+        expect(sum(rows.slice(0, -1), (row) => inCents(row[key]))).toBe(inCents(cost?.[key].plan));
+      }
     }),
     {numRuns: tries(60)}
   );
 });
 
 test("orderRows(plan) tells an own figure as one, whatever it is called", () => {
-  const planned = plan({clusters: 20, ownCosts: {support: 300}}, books.onprem);
-  const row = orderRows(planned, books.onprem, operations.orders, "2027-01-01").find(({month}) => month === 300);
-  expect(row).toMatchObject({specification: "your own figure", unit: "month"});
+  const rows = orderRows(...orderOf({clusters: 20, ownCosts: {support: 300}, oneTimeCosts: {installation: 4_000}}));
+  expect(rows.filter(({specification}) => specification === "your own figure")).toMatchObject([
+    {unit: "month", eachMonth: 300, upfront: 0, list: "other"},
+    {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"}
+  ]);
+});
+
+const metal = {clusters: 300, provider: "metal3", hosts: "new"} as const;
+
+test("a vendor finds servers with all that a quote needs, their network, and nothing that nobody delivers", () => {
+  const rows = orderRows(...orderOf(metal));
+  const [server, ...others] = rows.filter(({list}) => list === "order");
+  const servers = server?.quantity ?? 0;
+  expect(server?.specification).toMatch(
+    /64 cores \(AMD EPYC.*256 GiB.*two power supplies.*five years of support in the price/
+  );
+  expect(others.map(({item, quantity, unitUpfront}) => [item, quantity, unitUpfront])).toEqual([
+    ["Network card", servers, undefined],
+    ["Switch", 2, undefined],
+    ["Network cable", 2 * servers, undefined]
+  ]);
+  const elsewhere = rows.filter(({list}) => list === "other");
+  expect(elsewhere.map(({item}) => item)).toEqual(expect.arrayContaining(["Electricity", "Space"]));
+  expect(elsewhere.at(-1)?.specification).toMatch(/switches and cables; Racks/);
+});
+
+test("a server of one's own is ordered with what was entered, and with support of its own", () => {
+  const prices = {"onprem/cores": 32, "onprem/memory-gib": 1_024, "onprem/server-usd": 20_000};
+  const [server, support] = orderRows(...orderOf({...metal, prices}));
+  expect(server?.specification).toMatch(/^32 cores, 1,024 GiB of memory.*support for 60 months/);
+  expect(support).toMatchObject({item: "Support", list: "order", unitEachMonth: expect.closeTo(2_000 / 12, 2)});
+});
+
+test("servers are ordered three months before they are needed, later ones too; machines of a cloud on the day", () => {
+  const order = orderOf({...metal, to: 1_500, by: "2028-12-01"});
+  const rows = orderRows(...order);
+  expect(rows[0]).toMatchObject({orderBy: TODAY, neededBy: "2027-03-21"});
+  expect(orderRows(...order, "2027-09-15")[0]).toMatchObject({orderBy: "2027-06-15", neededBy: "2027-09-15"});
+  const later = rows.filter(({list, orderBy = ""}) => list === "later" && orderBy > TODAY);
+  expect(later.length).toBeGreaterThan(0);
+  for (const {orderBy = "", neededBy} of later) expect(addMonths(orderBy, 3)).toBe(neededBy);
+  expect(orderRows(...orderOf({clusters: 60, provider: "aws"}))[0]).toMatchObject({orderBy: TODAY, neededBy: TODAY});
+});
+
+test("the workbook works its sums out, has their results for previews, and keeps a name that looks like a formula", async () => {
+  const order = orderOf({...metal, name: "=1+1|2", regions: [{name: "=A1", share: 1}]}, 36);
+  const parts = unzipSync(new Uint8Array(await (await orderXlsx("", ...order)).arrayBuffer()));
+  const textOf = (path: string) => strFromU8(parts[`xl/${path}.xml`] ?? new Uint8Array());
+  const formulasOf = (xml: string) =>
+    Array.from(xml.matchAll(/<c r="(\w+)"[^>]*><f>([^<]*)<\/f><v>([^<]*)<\/v>/g), (found) => found.slice(1));
+  // four servers of 14,700 USD in the second row, and three rows of network that have no price yet
+  expect(formulasOf(textOf("worksheets/sheet1")).filter(([at]) => at?.startsWith("F"))).toEqual([
+    ["F2", "ROUND(C2*E2,2)", "58800"],
+    ["F3", "ROUND(C3*E3,2)", "0"],
+    ["F4", "ROUND(C4*E4,2)", "0"],
+    ["F5", "ROUND(C5*E5,2)", "0"],
+    ["F6", "SUM(F2:F5)", "58800"]
+  ]);
+  expect(textOf("worksheets/sheet1")).toMatch(/r="C2"[^>]*><v>4<.*r="E2"[^>]*><v>14700</);
+  const sheets = Object.keys(parts).flatMap((path) => /^xl\/(worksheets\/sheet\d)\.xml$/.exec(path)?.[1] ?? []);
+  const all = sheets.map(textOf).join("");
+  expect(all.match(/<f>(?!ROUND\(C|SUM\()/g)).toBeNull();
+  for (const name of ["=1+1|2", "=A1"]) expect(textOf("sharedStrings")).toContain(`>${name}<`);
+  const totals = formulasOf(all).filter(([at, formula]) => at?.startsWith("H") && formula?.startsWith("SUM"));
+  expect(sum(totals, ([, , usd]) => inCents(usd))).toBe(inCents(order[0].cost?.eachMonth.plan));
+});
+
+test("hosts that are missing at the start are ordered, and are what is paid then", () => {
+  const order = orderOf({clusters: 60, ownHosts: {hosts: 2, cores: 64, memoryGiB: 512}});
+  const rows = orderRows(...order);
+  // three members of etcd take three hosts, and one costs 35,000 USD in the price book
+  expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 35_000});
+  expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([35_000, 35_000]);
+});
+
+test("every later purchase of the years has its row, with what it costs", () => {
+  const order = orderOf({...metal, to: 1_500, by: "2028-12-01"});
+  const said = orderRows(...order).map(({specification = ""}) => /some ([\d,]+) USD at once/.exec(specification)?.[1]);
+  expect(sum(said, (usd) => Number(usd?.replaceAll(",", "")))).toBe(order[3].money?.later);
+  expect(order[3].money?.later).toBeGreaterThan(0);
 });

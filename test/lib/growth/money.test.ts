@@ -1,10 +1,21 @@
-import {csvParse} from "d3";
+import {csvParse, sum} from "d3";
+import fc from "fast-check";
 import {expect, test} from "vitest";
-import {paymentsCsv} from "../../../src/lib/export/growth.js";
+import {memo} from "../../../src/lib/compare/memo.js";
+import {inWholeUsd} from "../../../src/lib/cost/cost.js";
+import {costCsv} from "../../../src/lib/export/cost.js";
+import {growthText, paymentsCsv} from "../../../src/lib/export/growth.js";
+import {memoCells} from "../../../src/lib/export/memo.js";
+import {orderCsv} from "../../../src/lib/export/order.js";
+import {billCsv} from "../../../src/lib/export/plan.js";
+import {planText} from "../../../src/lib/export/terminal.js";
 import {growthOf} from "../../../src/lib/growth/growth.js";
+import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
-import {catalog, pricedCatalog} from "../../library.js";
+import {catalog, operations, pricedCatalog, pricedCatalogs} from "../../library.js";
+import {scenario} from "../../scenarios.js";
+import {tries} from "../../tries.js";
 
 const TODAY = "2026-12-21";
 const regions = ["westeurope", "eastus", "japaneast"].map((name) => ({name, share: 1 / 3}));
@@ -61,4 +72,62 @@ test("one-time costs are paid once at the start, whatever is renewed later, and 
     );
     expect(more).toEqual([1_000_050, 0, 0, 0, 1_000_050]);
   }
+});
+
+test("files, memo and terminal have the same three figures, which add up to the cent and in whole USD, for any fleet", async () => {
+  const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0));
+  const books = await pricedCatalogs();
+  for (const input of [...fleets, ...fc.sample(scenario, {numRuns: tries(12), seed: 48})]) {
+    const priced = books[bookOfScenario(input)];
+    const planned = plan(input, priced);
+    const decided = memo([{letter: "a", name: "", plan: planned, catalog: priced}], priced, new Date(TODAY), {
+      horizon: 14
+    });
+    const ahead = decided.options[0]?.years ?? expect.fail("is an option");
+    const money = ahead.money ?? expect.fail("there are prices");
+    const byMonths = sum(ahead.months.slice(0, -1), ({paid}) => sum(Object.values(paid ?? {}), inCents));
+    expect([input, byMonths]).toEqual([input, inCents(money.total)]);
+
+    const order = csvParse(orderCsv(planned, priced, operations.orders, ahead).slice(1)).slice(0, -1);
+    const bill = csvParse(billCsv(planned, priced, "").slice(1));
+    const cost = csvParse(costCsv(planned, priced, "").slice(1)).slice(0, -1);
+    const sums = (rows: typeof order, ...columns: string[]) =>
+      columns.map((name) => sum(rows, (row) => inCents(row[name])));
+    const first = [inCents(money.atStart), inCents(money.eachMonth)];
+    expect([
+      input,
+      sums(order, "Paid at the start (USD)", "Paid each month (USD)"),
+      sums(bill, "usd_at_start", "usd_each_month"),
+      sums(cost, "Paid at the start (USD)", "usd_each_month")
+    ]).toEqual([input, first, first, first]);
+
+    const three = [money.atStart, money.eachMonth, money.total].map(Math.round);
+    const inMemo = memoCells(decided, "", priced).filter(([name]) =>
+      /^(At the|Each|In all).*\(USD\)$/.test(String(name))
+    );
+    expect(inMemo.map(([, usd]) => usd)).toEqual(three);
+    for (const text of [growthText(ahead, priced), planText(planned, priced, ahead)]) {
+      const [figures = [], years = []] = [/^What is paid .*\n((?:.+\n)+)/m, /^When .*\n((?:.+\n)+)/m].map((table) =>
+        (table.exec(text)?.[1] ?? "")
+          .trimEnd()
+          .split("\n")
+          .map((line) =>
+            line
+              .split(/ {2,}/)
+              .slice(1)
+              .map((cell) => Number(cell.replaceAll(",", "")))
+          )
+      );
+      expect(figures.map(([usd]) => usd)).toEqual(three);
+      for (const [atOnce = 0, byMonth = 0, inAll] of years) expect(atOnce + byMonth).toBe(inAll);
+      expect([0, 1, 2].map((column) => sum(years.slice(0, -1), (row) => row[column]))).toEqual(years.at(-1));
+      expect([years[0]?.[2], years.at(-1)?.[2]]).toEqual([three[0], three[2]]);
+    }
+  }
+}, 120_000);
+
+test("inWholeUsd(amounts) raises those with the most cents until they add up, and leaves whole amounts alone", () => {
+  expect(inWholeUsd([14_700, 0.3, 0.4, 0])).toEqual([14_700, 0, 1, 0]);
+  expect(inWholeUsd([1.5, 1.5, 1.6, 1.5])).toEqual([2, 1, 2, 1]);
+  expect([inWholeUsd([]), inWholeUsd([2.5]), inWholeUsd([5.2, 7.1], 11)]).toEqual([[], [3], [5, 6]]);
 });

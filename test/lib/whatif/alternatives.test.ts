@@ -2,11 +2,8 @@ import {expect, test} from "vitest";
 import {priceBooks} from "../../../src/lib/catalog/price-books.js";
 import {paidAfter} from "../../../src/lib/cost/cost.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {booksCompared, breakEven, commitmentsOf} from "../../../src/lib/whatif/alternatives.js";
+import {booksCompared, commitmentsOf} from "../../../src/lib/whatif/alternatives.js";
 import {pricedCatalog} from "../../library.js";
-
-const hosts = {upfront: 12_000, termMonths: 60, month: 100};
-const onDemand = {machines: 500, others: 100};
 
 test("paidAfter(payments, months) pays a term at its start, and the next one when it is over", () => {
   const yearly = {upfront: 1_200, termMonths: 12, month: 10};
@@ -14,23 +11,7 @@ test("paidAfter(payments, months) pays a term at its start, and the next one whe
     1_200, 1_210, 1_320, 2_530, 2_640, 3_850
   ]);
   expect(paidAfter({upfront: 0, termMonths: 12, month: 7}, 3)).toBe(21);
-});
-
-test("breakEven(own, month, cloud, onDemand) counts the months until hosts have cost less", () => {
-  const rented = (month: number) => ({upfront: 0, termMonths: 12, month});
-  expect(breakEven(hosts, 300, rented(600), onDemand).months).toBe(25); // 12,000 + 100 n < 600 n from n = 25 on
-  expect(breakEven(hosts, 300, rented(300.01), onDemand).months).toBe(60);
-  expect(breakEven(hosts, 300, rented(300), onDemand).months).toBe(null);
-  expect(breakEven({...hosts, upfront: 0}, 100, rented(600), onDemand)).toMatchObject({months: 1, within: 60});
-});
-
-test("breakEven(own, month, cloud, onDemand) gives the hours that machines may run for the same price", () => {
-  const utilisation = (month: number, of = onDemand) =>
-    breakEven(hosts, month, {upfront: 0, termMonths: 12, month: 600}, of).utilisation;
-  expect(utilisation(300)).toBe(0.4);
-  expect(utilisation(700)).toBe(1.2);
-  expect(utilisation(50)).toBe(-0.1);
-  expect(utilisation(300, {machines: 0, others: 600})).toBe(null);
+  expect(paidAfter({...yearly, once: 5}, 25)).toBe(3_855);
 });
 
 const catalogs = Object.fromEntries(await Promise.all(priceBooks.map(async (id) => [id, await pricedCatalog(id)])));
@@ -55,29 +36,17 @@ test("booksCompared(input, catalogs) divides by the hardware threads that are pa
   expect(onprem?.perThread).toBeCloseTo((onprem?.month.plan ?? 0) / (onprem?.threads ?? 1), 9);
 });
 
-test("booksCompared(input, catalogs) breaks even where the cumulative costs cross", () => {
-  const {onprem, aws} = of({clusters: 300, basis: "guide"});
-  expect(onprem?.breakEven).toBe(null);
-  expect(onprem?.payments.termMonths).toBe(60);
-  const months = aws?.breakEven?.months ?? 0;
-  const dearer = (month: number) =>
-    onprem && aws && paidAfter(onprem.payments, month) >= paidAfter(aws.payments, month);
-  expect([dearer(months - 1), dearer(months)]).toEqual([true, false]);
-  expect(aws?.payments.month).toBeCloseTo(aws?.month.plan ?? 0, 6);
-  const utilisation = aws?.breakEven?.utilisation ?? 0;
-  expect(utilisation).toBeGreaterThan(0);
-  expect(utilisation).toBeLessThan(1);
-});
-
 test("booksCompared(input, catalogs) takes the nearest region of a book for one of another provider", () => {
   const regions = [
     {name: "eu", share: 0.5, priceRegion: "eu-central-1"},
     {name: "mars", share: 0.5, priceRegion: "mars-1"}
   ];
   const {aws, gcp, azure, onprem} = of({clusters: 1_000, regions, priceBook: "aws"});
-  expect(aws?.replaced).toEqual([]);
-  expect(gcp?.replaced).toEqual(["eu-central-1: europe-west3"]); // both are Frankfurt
-  expect(azure?.replaced).toEqual([expect.stringMatching(/^eu-central-1: /)]);
+  const inFrankfurt = {
+    clusters: 1_000,
+    regions: regions.with(0, {name: "eu", share: 0.5, priceRegion: "europe-west3"})
+  };
+  expect(gcp?.month).toEqual(plan({...inFrankfurt, priceBook: "gcp"}, catalogs.gcp).cost?.month);
   for (const row of [aws, gcp, azure]) expect(row?.unpriced).toBeGreaterThan(0);
   expect(onprem?.unpriced).toBe(0);
 });
