@@ -118,9 +118,9 @@ test("the workbook works its sums out, has their results for previews, and keeps
 test("hosts that are missing at the start are ordered, and are what is paid then", () => {
   const order = orderOf({clusters: 60, ownHosts: {hosts: 2, cores: 64, memoryGiB: 512}});
   const rows = orderRows(...order);
-  // three members of etcd take three hosts, and one costs 35,000 USD in the price book
-  expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 35_000});
-  expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([35_000, 35_000]);
+  // three members of etcd take three hosts, and the cheapest server of the price book with 512 GiB costs 33,300 USD
+  expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 33_300});
+  expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([33_300, 33_300]);
 });
 
 test("every later purchase of the years has its row, with what it costs", () => {

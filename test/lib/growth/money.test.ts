@@ -86,7 +86,8 @@ test("files, memo and terminal have the same three figures, which add up to the 
     const ahead = decided.options[0]?.years ?? expect.fail("is an option");
     const money = ahead.money ?? expect.fail("there are prices");
     const byMonths = sum(ahead.months.slice(0, -1), ({paid}) => sum(Object.values(paid ?? {}), inCents));
-    expect([input, byMonths]).toEqual([input, inCents(money.total)]);
+    const forLastDay = planned.scenario.priceBook === "onprem" ? inCents(ahead.months.at(-1)?.paid?.bought) : 0;
+    expect([input, byMonths + forLastDay]).toEqual([input, inCents(money.total)]);
 
     const order = csvParse(orderCsv(planned, priced, operations.orders, ahead).slice(1)).slice(0, -1);
     const bill = csvParse(billCsv(planned, priced, "").slice(1));

@@ -105,7 +105,9 @@ function expectAgreement({months, payments, purchases, growth}: GrowthAhead, pri
   expect(start.total).toBe(own.upfront);
   expect(months[0]?.paid?.byMonth).toBeCloseTo(own.month, 1);
   expect(months[0]?.cost).toEqual(cost.month);
-  const paidFor = purchases.filter(({month}) => month < months.length - 1).map(({upfront}) => upfront ?? Number.NaN);
+  const paidFor = purchases
+    .filter(({month, onHosts}) => onHosts || month < months.length - 1)
+    .map(({upfront}) => upfront ?? Number.NaN);
   const forStart = priceBook === "onprem" ? start.bought : 0; // terms of a cloud are no order
   expect(forStart + sum(years.map(({bought}) => bought))).toBeCloseTo(sum(paidFor), 1);
   // all that is paid is the cost of the months, and what is left of hosts and terms
