@@ -138,7 +138,7 @@ each("pc", has("machines"), (input, expected) => {
 });
 
 each("metal3", has("apiserver_mi"), (input, expected) => {
-  const each = catalog.metal3Setups.find(({id}) => id === "v2")?.apiServerMiBPerCluster;
+  const each = reference.metal3Setups.find(({id}) => id === "v2")?.apiServerMiBPerCluster;
   expect(each).toBe(input.apiserver_mi);
   near((of(input, "clusters") * (each ?? 0)) / 1_024, expected.gib);
 });

@@ -8,9 +8,9 @@ import {statements} from "./statements.js";
  */
 const lists = statements("guides-items");
 
-const {providerLimits, editions, metal3Setups, metal3ScaleOut} = catalog;
+const {providerLimits, editions, metal3ScaleOut} = catalog;
 const {tools, reading, diagrams, nkpFeatures} = reference;
-const others = {...reference, providerLimits, editions, metal3Setups, metal3ScaleOut};
+const others = {...reference, providerLimits, editions, metal3ScaleOut};
 type Row = {readonly id: string};
 const idsOf = (tables: Readonly<Record<string, readonly Row[]>>) =>
   Object.entries(tables).flatMap(([table, rows]) => rows.map(({id}) => `${table}/${id}`));

@@ -185,8 +185,6 @@ test("rules that are no formulas say so, and these are all", async () => {
       "sizing/management.ts raisedTo: searched",
       "rollout/scale-out.ts linearPart: fitted",
       "rollout/scale-out.ts quadraticPart: fitted",
-      "rollout/scale-out.ts explainedShare: fitted",
-      "rollout/scale-out.ts largestMiss: fitted",
       "sizing/node-sizes.ts vcpuOfClass: looked-up",
       "sizing/management-clusters.ts carriedClusters: searched",
       "workload/addons.ts paceByDefault: searched"

@@ -163,6 +163,16 @@ const regionLatencyRow = sourcedRow({
 /** The words of a measured figure that the model predicts, with places; `shown` figures are no checks. */
 const figureRow = z.strictObject({id: text, system: text, what: text, unit: note, shown: yesNo, note});
 
+const scaleSetupRow = notedRow({
+  label: text,
+  simulates: text,
+  apiServerMiBPerCluster: orNull(wholeNumber),
+  backingClusters: orNull(wholeNumber),
+  vmVcpu: orNull(wholeNumber),
+  vmMemoryGiB: orNull(wholeNumber),
+  capiVersion: note
+});
+
 function typed<Row extends z.ZodType<{id: string}>>(name: keyof Shown, row: Row): readonly z.infer<Row>[] {
   const {file} = referenceTables[name];
   return readTable(file, readData(file), row);
@@ -173,6 +183,7 @@ export const measuredTables = {
   otherSystems: typed("otherSystems", otherSystemRow),
   prismOperations: typed("prismOperations", prismOperationRow),
   lokiSizes: typed("lokiSizes", lokiSizeRow),
+  metal3Setups: typed("metal3Setups", scaleSetupRow),
   metal3Idle: typed("metal3Idle", podUseRow),
   acmHub: typed("acmHub", hubUseRow),
   hubDatabase: typed("hubDatabase", hubDatabaseRow),

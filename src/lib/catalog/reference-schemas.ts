@@ -88,16 +88,6 @@ export const scaleOutRow = notedRow({
   concurrency: orNull(wholeNumber)
 });
 
-export const scaleSetupRow = notedRow({
-  label: text,
-  simulates: text,
-  apiServerMiBPerCluster: orNull(wholeNumber),
-  backingClusters: orNull(wholeNumber),
-  vmVcpu: orNull(wholeNumber),
-  vmMemoryGiB: orNull(wholeNumber),
-  capiVersion: note
-});
-
 export type CapiDefault = z.infer<typeof capiDefaultRow>;
 export type ScaleOutRow = z.infer<typeof scaleOutRow>;
 export type Threshold = z.infer<typeof thresholdRow>;

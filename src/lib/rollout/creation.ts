@@ -13,8 +13,7 @@ import {toCreate} from "../sizing/context.js";
 import {type CreationPace, componentOf, paceOf, versionOf} from "../sizing/controllers.js";
 import {hostedClusters} from "../sizing/platform.js";
 import {deploymentsOf, groupsOf, rolloutConstant} from "./groups.js";
-
-const SCALE_OUT = "measurements/metal3-scale-out.csv";
+import {SCALE_OUT, tunedSteps} from "./scale-out.js";
 
 export const minutesAtRate = formula("{calls} / ({calls/s} × 60)");
 
@@ -43,7 +42,7 @@ export function creationOf(part: Part, context: Context) {
     calls,
     limits: [
       limit("default", rows.filter((row) => row.value !== null).map(rate)),
-      limit("tuned", [tunedRate(catalog), ...fixed.map(rate)])
+      limit("tuned", [fromTable(SCALE_OUT, tunedSteps(catalog)[0], "qps"), ...fixed.map(rate)])
     ]
   };
 }
@@ -52,13 +51,6 @@ export function atDefaults<L extends {readonly id: string}>({limits}: {readonly 
   const found = limits.find(({id}) => id === "default");
   if (!found) throw new Error("no limit at the defaults");
   return found;
-}
-
-/** The rate at which Metal3 reached 1,000 clusters. Source: S003, version 3. */
-function tunedRate({metal3ScaleOut}: Catalog): Value {
-  const row = metal3ScaleOut.find(({setup}) => setup === "v3-tuned");
-  if (!row) throw new Error(`${SCALE_OUT}: v3-tuned is missing`);
-  return fromTable(SCALE_OUT, row, "qps");
 }
 
 function ratesOf(scenario: Scenario, catalog: Catalog): CapiDefault[] {

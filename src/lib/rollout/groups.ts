@@ -1,9 +1,9 @@
 import type {Catalog} from "../catalog/tables.js";
-import {type Estimate, eachLevel} from "../model/estimates.js";
+import type {Estimate} from "../model/estimates.js";
 import {formula} from "../model/formula.js";
-import {rowById} from "../model/rows.js";
+import {estimateIn} from "../model/rows.js";
 import {difference, product, sumValues} from "../model/sums.js";
-import {figure, fromScenario, fromTable, numberOf, placedAt, type Value} from "../model/value.js";
+import {figure, fromScenario, numberOf, placedAt, type Value} from "../model/value.js";
 import type {ClusterClass} from "../scenario/field-kinds.js";
 import type {ClusterLoad, Context, Part} from "../sizing/context.js";
 
@@ -60,10 +60,7 @@ export function deploymentsOf(groups: readonly UpgradeGroup[]): Value {
   return sumValues("MachineDeployments", "MachineDeployments", each);
 }
 
-const FILE = "rollout/constants.csv";
-
 /** A constant of the rollout; those that it shares with the demand are of the context. */
 export function rolloutConstant(id: string, {rolloutConstants}: Catalog): Estimate<Value> {
-  const row = rowById(rolloutConstants, id, FILE);
-  return eachLevel((level) => fromTable(FILE, row, level));
+  return estimateIn("rollout/constants.csv", rolloutConstants, id);
 }

@@ -3,7 +3,7 @@ import {say} from "../model/say.js";
 import type {Figures} from "../sizing/figures.js";
 import {listed} from "../text/fill.js";
 import {formatDuration} from "../text/format.js";
-import {paceWords, type Rollout, tunedOf} from "./rollout.js";
+import {paceWords, type Rollout} from "./rollout.js";
 import {upgradeMisfit} from "./upgrade.js";
 
 /** Of what is faster the slowest are named; the page has room for them on a telephone. */
@@ -15,8 +15,7 @@ export function rolloutHeadline(
   catalog: Catalog
 ): string {
   const {time, upgrade, fleet, provisioning, scaleOut} = rollout;
-  const {extrapolated, fit} = tunedOf(scaleOut);
-  const beyond = extrapolated && fit.to;
+  const beyond = scaleOut.extrapolated && scaleOut.measuredTo;
   const nameOf = (id: string) => say(catalog, `rollout-wait/${id}`, {capi: scenario.capiVersion, beyond});
   const next = time.waits
     .filter(({id}) => id !== time.slowest)

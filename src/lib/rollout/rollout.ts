@@ -18,13 +18,10 @@ import {
   newClusterMinutes,
   provisioningOf
 } from "./creation.js";
-import {batchPlanOf, type ScaleOutSeries, scaleOut} from "./scale-out.js";
+import {batchPlanOf, scaleOut} from "./scale-out.js";
 import {upgradeOf, upgradeOfFleet} from "./upgrade.js";
 
 export type Rollout = Numbers<ReturnType<typeof rolloutWith>>;
-
-/** The setup whose times stand for a management cluster with raised limits. */
-export const TUNED = "v3-tuned";
 
 type RolledOut = Pick<FiguresValues, "scenario" | "management" | "bill"> & {
   readonly ladder: {readonly largestManagementCluster: string};
@@ -40,7 +37,7 @@ export function rolloutWith(plan: RolledOut, catalog: Catalog) {
   const context = contextOf(scenario, catalog);
   const parts = partsOf(management);
   const largest = parts.find(({id}) => id === ladder.largestManagementCluster) as Part;
-  const series = scaleOut(largest.clusters, catalog);
+  const curve = scaleOut(largest.clusters, catalog);
   const creation = creationOf(largest, context);
   const cpu = creationCpuOf(largest, bill, context);
   const provisioning = provisioningOf(largest, context);
@@ -50,7 +47,7 @@ export function rolloutWith(plan: RolledOut, catalog: Catalog) {
   const waits = [
     {id: "clients", minutes: atDefaults(creation).minutes.likely},
     {id: "cpu", minutes: cpu.minutes.likely},
-    {id: "controllers", minutes: tunedOf(series).minutes},
+    {id: "controllers", minutes: curve.minutes},
     {id: "provider", minutes: figure("Time of the provider", "min")`{hours}${provisioning.hours} × 60`},
     {id: "cluster", minutes: newCluster.likely},
     ...(controlPlanes === undefined ? [] : [{id: "control-planes", minutes: controlPlanes} as const])
@@ -59,7 +56,7 @@ export function rolloutWith(plan: RolledOut, catalog: Catalog) {
     managementCluster: largest.id,
     clusters: largest.clusters,
     machines: largest.machines,
-    scaleOut: series,
+    scaleOut: curve,
     time: creationTimeOf(waits),
     creation,
     cpu,
@@ -69,16 +66,8 @@ export function rolloutWith(plan: RolledOut, catalog: Catalog) {
     fleet: upgradeOfFleet(upgrades),
     /** What a cloud's managed service runs, which is what its quotas count. */
     managedService: {clusters: managedClusters(scenario), nodes: managedNodes(scenario)},
-    batches: batchPlanOf(largest, tunedOf(series), context)
+    batches: batchPlanOf(largest, curve, context)
   };
-}
-
-/** The series with raised limits, which has a curve. */
-export function tunedOf<Series extends ScaleOutSeries>(series: readonly Series[]): Required<Series> {
-  const found = series.find(({id}) => id === TUNED);
-  if (!found?.fit || found.minutes === undefined)
-    throw new Error(`measurements/metal3-scale-out.csv: ${TUNED} has no curve`);
-  return found as Required<Series>;
 }
 
 /** Nodes of the largest cluster that a cloud's managed service runs, by classes; without them of one on average. */

@@ -1,7 +1,7 @@
 import type {ScaleOutRow} from "../catalog/reference-schemas.js";
 import type {BatchRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {formula, type Rule} from "../model/formula.js";
+import {formula, inGroups, type Rule} from "../model/formula.js";
 import {sumValues} from "../model/sums.js";
 import {figure, fromScenario, fromTable, numberOf, placedAt, type Value} from "../model/value.js";
 import type {Context, Part} from "../sizing/context.js";
@@ -12,12 +12,12 @@ export type BatchPhase = ReturnType<typeof phaseFrom>;
 const FILE = "rollout/batches.csv";
 
 /** With a pause after each batch for the checks. Source: S001's scale tests; Metal3's times with raised limits. */
-export function batchPlanOf(part: Part, tuned: ScaleOutSeries & {readonly fit: CurveFit}, context: Context) {
+export function batchPlanOf(part: Part, curve: ScaleOut, context: Context) {
   const {catalog} = context;
   const phases: BatchPhase[] = [];
   let start = fromScenario("clusters", "No clusters at the start", "clusters", 0);
   for (const row of catalog.rolloutBatches) {
-    const phase = phaseFrom(row, start, part, tuned.fit, context);
+    const phase = phaseFrom(row, start, part, curve, context);
     phases.push(phase);
     start = phase.clusters;
   }
@@ -30,7 +30,7 @@ export function batchPlanOf(part: Part, tuned: ScaleOutSeries & {readonly fit: C
     batches: total("Batches", "batches", "batches"),
     hours: total("Time for all batches", "h", "hours"),
     /** Whether a part of it lies beyond what Metal3 measured. */
-    extrapolated: tuned.extrapolated
+    extrapolated: curve.extrapolated
   };
 }
 
@@ -38,7 +38,7 @@ export function batchPlanOf(part: Part, tuned: ScaleOutSeries & {readonly fit: C
  * The batches of a size, of which the last may be smaller; none where the fleet does not reach it. Controllers, by what
  * Metal3 measured for clusters of one machine, and provider work side by side; after each batch comes a pause.
  */
-function phaseFrom(row: BatchRow, from: Value, part: Part, {a, b}: CurveFit, context: Context) {
+function phaseFrom(row: BatchRow, from: Value, part: Part, {a, b}: ScaleOut, context: Context) {
   const {seconds, atOnce} = paceOf(context);
   const cell = (column: "clustersTo" | "size" | "pauseSeconds") => fromTable(FILE, row, column);
   const reached = figure(`Clusters after the ${row.label.toLowerCase()}`, "clusters");
@@ -68,84 +68,33 @@ const curveBetween = formula(
   "at its start"
 );
 
-/** What one setup measured: minutes until a number of clusters was there, counted from none. */
-export interface ScaleOutSeries {
-  readonly id: string;
-  readonly name: string;
-  readonly points: readonly ScaleOutPoint[];
-  /** There where at least three points were measured at the same settings. */
-  readonly fit?: CurveFit;
-  /** By the fit, at the asked number of clusters. */
-  readonly minutes?: Value;
-  /** Whether that lies beyond what was measured, and how many times. */
-  readonly extrapolated: boolean;
-  readonly timesMeasured: number;
+export const SCALE_OUT = "measurements/metal3-scale-out.csv";
+
+/** The steps, each from the end of the one before, in which Metal3 reached 1,000 clusters with raised limits. Source: S003. */
+export function tunedSteps({metal3ScaleOut}: Catalog): [ScaleOutRow, ...ScaleOutRow[]] {
+  const [first, ...others] = metal3ScaleOut.filter(({setup}) => setup === "v3-tuned");
+  if (!first) throw new Error(`${SCALE_OUT}: v3-tuned is missing`);
+  return [first, ...others];
 }
 
-type ScaleOutPoint = ReturnType<typeof pointsOf>[number];
-type CurveFit = NonNullable<ReturnType<typeof fitOf>>;
+type ScaleOut = ReturnType<typeof scaleOut>;
 
-const SCALE_OUT_FILE = "measurements/metal3-scale-out.csv";
-const ENOUGH = 3; // two points lie on some curve whatever it is
-
-/** Every setup as measured, with its curve within the measured range and what it gives for a number of clusters. */
-export function scaleOut(clusters: Value, catalog: Catalog): ScaleOutSeries[] {
-  return catalog.metal3Setups.map(({id, label}) => {
-    const points = pointsOf(id, catalog);
-    const fit = fitOf(points);
-    const asked = numberOf(clusters);
-    const minutes = (a: Value, b: Value) => figure(`Minutes by the curve of ${label}`, "min", onCurve, a, clusters, b);
-    return {
-      id,
-      name: label,
-      points,
-      ...(fit ? {fit, minutes: minutes(fit.a, fit.b)} : {}),
-      extrapolated: asked > (fit?.to ?? 0),
-      timesMeasured: asked / (fit?.to ?? Number.NaN)
-    };
-  });
+/** The minutes that the managers take for a number of clusters, by the curve through the measured steps. */
+export function scaleOut(clusters: Value, catalog: Catalog) {
+  const steps = tunedSteps(catalog);
+  const each = steps.map((row) => fromTable(SCALE_OUT, row, "minutes"));
+  const points = steps.flatMap((row, index) => [
+    fromTable(SCALE_OUT, row, "to"),
+    sumValues(`Minutes until ${row.to} clusters`, "min", each.slice(0, index + 1))
+  ]);
+  const a = figure("Minutes for each cluster", "min", linearPart, ...points);
+  const b = figure("Minutes for each pair of clusters", "min", quadraticPart, ...points);
+  const minutes = figure("Minutes by the curve of Metal3 with raised limits", "min")`
+    {a}${a} × {clusters}${clusters} + {b}${b} × {clusters}²`;
+  const measuredTo = Math.max(...steps.map(({to}) => to));
+  return {a, b, minutes, measuredTo, extrapolated: numberOf(clusters) > measuredTo};
 }
 
-/** Adds up what was measured in steps. Steps of one cluster say what one more costs, and are left out. */
-function pointsOf(setup: string, {metal3ScaleOut}: Catalog) {
-  const rows = metal3ScaleOut.filter((row) => row.setup === setup && row.to - row.from > 1);
-  const [first] = rows;
-  const reached = new Map<number, readonly ScaleOutRow[]>([[0, []]]);
-  for (const row of rows) reached.set(row.to, [...(reached.get(row.from) ?? []), row]);
-  return [...reached].slice(1).map(([to, steps]) => {
-    const minutes = steps.map((row) => fromTable(SCALE_OUT_FILE, row, "minutes"));
-    const last = steps.at(-1) as ScaleOutRow;
-    return {
-      id: `at-${to}`,
-      clusters: fromTable(SCALE_OUT_FILE, last, "to"),
-      minutes: sumValues(`Minutes until ${to} clusters`, "min", minutes),
-      /** At the settings of the first point; others are shown, not fitted. */
-      fitted: steps.every((row) => sameSettings(row, first))
-    };
-  });
-}
-
-function sameSettings(row: ScaleOutRow, other: ScaleOutRow | undefined): boolean {
-  return row.qps === other?.qps && row.burst === other?.burst && row.concurrency === other?.concurrency;
-}
-
-function fitOf(points: readonly ScaleOutPoint[]) {
-  const used = points.filter(({fitted}) => fitted);
-  if (used.length < ENOUGH) return undefined;
-  const terms = used.flatMap(({clusters, minutes}) => [clusters, minutes]);
-  const of = (label: string, unit: string, rule: Rule) => figure(label, unit, rule, ...terms);
-  const measured = used.map(({clusters}) => numberOf(clusters));
-  return {
-    a: of("Minutes for each cluster", "min", linearPart),
-    b: of("Minutes for each pair of clusters", "min", quadraticPart),
-    explained: of("Explained share of the spread, R²", "%", explainedShare),
-    largestMiss: of("Largest distance from a measured point", "min", largestMiss),
-    from: Math.min(...measured),
-    to: Math.max(...measured)
-  };
-}
-
-type Curve = ReturnType<typeof closestCurve>;
 type Point = readonly [clusters: number, minutes: number];
 
 /**
@@ -163,34 +112,16 @@ export function closestCurve(points: readonly Point[]) {
   return b < 0 ? {a: nt / n2, b: 0} : {a, b};
 }
 
-const at = ({a, b}: Curve, n: number) => a * n + b * n ** 2;
-
-/** The share of the spread of the points that the curve explains, in per cent. */
-function explained(points: readonly Point[], curve: Curve): number {
-  const mean = points.reduce((sum, [, t]) => sum + t, 0) / points.length;
-  const squares = (of: (point: Point) => number) => points.reduce((sum, point) => sum + of(point) ** 2, 0);
-  return 100 * (1 - squares(([n, t]) => t - at(curve, n)) / squares(([, t]) => t - mean));
-}
-
-const ofPoints = (what: string, of: (points: readonly Point[], curve: Curve) => number): Rule => ({
+const partOfCurve = (part: "a" | "b"): Rule => ({
   prose: "fitted",
   names: [],
-  write: (...terms) => `${what} of ${terms.length / 2} points (clusters, minutes): ${pairs(terms)}`,
-  apply: (...terms) => {
-    const points = terms.flatMap((n, index): Point[] => (index % 2 ? [] : [[n, terms[index + 1] ?? 0]]));
-    return of(points, closestCurve(points));
-  }
+  write: (...terms) => {
+    const points = inGroups(2, terms, (clusters, minutes) => `(${clusters}, ${minutes})`);
+    return `${part} of the least-squares curve a n + b n² of ${points.length} points (clusters, minutes): ${points.join(" ")}`;
+  },
+  apply: (...terms) =>
+    closestCurve(terms.flatMap((n, index): Point[] => (index % 2 ? [] : [[n, terms[index + 1] ?? 0]])))[part]
 });
 
-function pairs(terms: readonly string[]): string {
-  return terms.flatMap((n, index) => (index % 2 ? [] : [`(${n}, ${terms[index + 1]})`])).join(" ");
-}
-
-export const linearPart: Rule = ofPoints("a of the least-squares curve a n + b n²", (_, {a}) => a);
-export const quadraticPart: Rule = ofPoints("b of the least-squares curve a n + b n²", (_, {b}) => b);
-export const explainedShare: Rule = ofPoints("share of the spread, in %, that a n + b n² explains", explained);
-export const largestMiss: Rule = ofPoints("largest distance from a n + b n²", (points, curve) =>
-  Math.max(...points.map(([n, t]) => Math.abs(t - at(curve, n))))
-);
-
-export const onCurve = formula("{a} × {clusters} + {b} × {clusters}²");
+export const linearPart = partOfCurve("a");
+export const quadraticPart = partOfCurve("b");

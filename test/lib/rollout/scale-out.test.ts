@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {inNumbers, type Numbers} from "../../../src/lib/model/value.js";
+import {inNumbers} from "../../../src/lib/model/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {rollout, tunedOf} from "../../../src/lib/rollout/rollout.js";
-import {closestCurve, type ScaleOutSeries, scaleOut} from "../../../src/lib/rollout/scale-out.js";
+import {rollout} from "../../../src/lib/rollout/rollout.js";
+import {closestCurve, scaleOut, tunedSteps} from "../../../src/lib/rollout/scale-out.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
@@ -57,7 +57,7 @@ test("batchPlan() of any scenario covers the fleet, and its parts add up to the 
       expect(phases.at(-1)?.clusters).toBe(clusters);
       const total = (key: "controllerMinutes" | "providerMinutes") =>
         phases.reduce((sum, phase) => sum + phase[key], 0);
-      expect(total("controllerMinutes") / tunedOf(scaleOut).minutes).toBeCloseTo(1, 6);
+      expect(total("controllerMinutes") / scaleOut.minutes).toBeCloseTo(1, 6);
       expect(total("providerMinutes") / (provisioning.hours * 60)).toBeCloseTo(1, 6);
       expect(phases.every((phase) => phase.batches * phase.size >= 0 && Number.isInteger(phase.batches))).toBe(true);
       expect(extrapolated).toBe(clusters > 1_000);
@@ -95,47 +95,21 @@ test("closestCurve(points) lies closer than any curve beside it", () => {
 });
 
 const at = (clusters: number) => inNumbers(() => scaleOut(clusters, catalog));
-const setup = (id: string, clusters = 300) =>
-  at(clusters).find((series) => series.id === id) as Numbers<ScaleOutSeries>;
-const reached = ({points}: Numbers<ScaleOutSeries>) =>
-  Object.fromEntries(points.map(({clusters, minutes}) => [clusters, minutes]));
 
-// golden-domain G61 and G62, from S003
-test("scaleOut() adds up the steps as S003 does", () => {
-  expect(reached(setup("v3-tuned"))).toMatchObject({100: 10, 700: 140, 1000: 255});
-  expect(reached(setup("v3-default"))).toMatchObject({500: 140, 600: 155, 700: 320});
-  expect(reached(setup("v1-kcp-500"))).toEqual({300: 74, 500: 194, 1000: 1_350});
-  expect(reached(setup("v2"))).toEqual({100: 10, 150: 15, 200: 20});
+// golden-domain G61, from S003
+test("scaleOut(clusters) lies within five minutes of what Metal3 measured", () => {
+  for (const [clusters, minutes] of Object.entries({100: 10, 700: 140, 1000: 255}))
+    expect(Math.abs(at(Number(clusters)).minutes - minutes)).toBeLessThan(5);
 });
 
-test("scaleOut() fits where three points have the same settings, within their range", () => {
-  expect(at(300).flatMap(({id, fit}) => (fit ? [[id, fit.from, fit.to]] : []))).toEqual([
-    ["v3-default", 100, 500],
-    ["v3-tuned", 100, 1_000],
-    ["v2", 100, 200],
-    ["v1-kcp-500", 300, 1_000]
-  ]);
-  for (const id of ["v3-default", "v3-tuned"]) {
-    expect(setup(id).fit?.explained).toBeGreaterThan(99);
-    expect(setup(id).fit?.largestMiss).toBeLessThan(5);
-  }
-});
-
-test("scaleOut(clusters) lies within the largest distance of what was measured", () => {
-  for (const {points, fit, id} of at(1)) {
-    if (!fit) continue;
-    for (const {clusters, minutes, fitted} of points) {
-      if (!fitted) continue;
-      const estimate = setup(id, clusters).minutes ?? Number.NaN;
-      expect(Math.abs(estimate - minutes)).toBeLessThanOrEqual(fit.largestMiss + 1e-9);
-    }
-  }
+test("tunedSteps() follow one another from no cluster on, at the same settings", () => {
+  const steps = tunedSteps(catalog);
+  expect(steps.map(({from}) => from)).toEqual([0, ...steps.slice(0, -1).map(({to}) => to)]);
+  expect(new Set(steps.map(({qps, burst, concurrency}) => `${qps} ${burst} ${concurrency}`)).size).toBe(1);
 });
 
 test("scaleOut(clusters) rises with the clusters, and says when it lies beyond what was measured", () => {
-  const minutes = [1, 100, 1_000, 50_000].map((clusters) => setup("v3-tuned", clusters).minutes ?? 0);
+  const minutes = [1, 100, 1_000, 50_000].map((clusters) => at(clusters).minutes);
   expect([...minutes].sort((a, b) => a - b)).toEqual(minutes);
-  expect([1_000, 1_001].map((clusters) => setup("v3-tuned", clusters).extrapolated)).toEqual([false, true]);
-  expect(setup("v3-tuned", 3_000).timesMeasured).toBe(3);
-  expect(setup("capd").minutes).toBeUndefined();
+  expect([1_000, 1_001].map((clusters) => at(clusters).extrapolated)).toEqual([false, true]);
 });
