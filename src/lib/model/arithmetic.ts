@@ -8,7 +8,7 @@ export interface Calculation {
 
 const STEP = 5;
 
-/** What a formula may be written with, each at the place of its case below. */
+/** What a formula may be written with, each at the place of its case below: a list of functions takes twice as long. */
 const signs = ["+", "−", "×", "/", "^", ">", "<", "≤", "?", "%", "²"];
 const conversions = ["GB in GiB", "MB in GiB", "GiB in GB", "GiB in MB"];
 const functions = ["max", "min", "ceil", "floor", "round", "next odd", "up to odd", "ln", "log2", "|"];
@@ -152,7 +152,6 @@ function valueIn({values, step}: Series, draw: number): number {
 
 const spare: Float64Array[] = [];
 
-/** A column for results on the way, used again by the next formula. */
 function spareColumn(place: number, length: number): Float64Array {
   const known = spare[place];
   if (known && known.length >= length) return known;

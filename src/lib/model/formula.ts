@@ -54,7 +54,6 @@ export const formulaIn = once((template: TemplateStringsArray): Rule => {
   return text.includes("{") ? formula(text) : formulaOf((...terms) => withTerms(terms).trim());
 });
 
-/** Writes terms that belong together, such as pairs of a count and a size. */
 export function inGroups(size: number, terms: readonly string[], write: (...group: string[]) => string): string[] {
   return Array.from({length: terms.length / size}, (_, index) =>
     write(...terms.slice(index * size, (index + 1) * size))

@@ -31,7 +31,6 @@ export const sum: Rule = {
 
 export const product = formula("{count} × {unit}");
 
-/** a × b + c × d + ...: the terms are pairs. */
 export const sumOfProducts = formulaOf((...terms) => inGroups(2, terms, (a, b) => `${a} × ${b}`).join(" + "));
 
 /** The same in thousandths, as from kB to MB. */

@@ -51,15 +51,14 @@ export function demandNotices(plan: Unnoticed, {sized, bills, context}: Sized): 
   return found.flatMap((each) => each || []);
 }
 
-/** Every limit that is over, hard ones and advice alike, with what mends it. */
 function limitsOver({limits, scenario}: Unnoticed, catalog: Catalog): Notice[] {
   return limits
     .filter(({status}) => status === "over")
     .map((limit) => {
       const {id, managementCluster, source} = limit;
       const remedy = remedyFor({...limit, needs: limit.needs && numberOf(limit.needs)}, scenario, catalog);
-      const told = {managementCluster, use: limitUsed(plainUse(limit)), remedy};
-      const {obstacle, ...said} = notice(catalog, "limit-over", told, {field: fieldOf(id, catalog), source});
+      const fillings = {managementCluster, use: limitUsed(plainUse(limit)), remedy};
+      const {obstacle, ...said} = notice(catalog, "limit-over", fillings, {field: fieldOf(id, catalog), source});
       return {...said, code: `limit-${limit.class}`, ...(obstacle && isFatal(limit, catalog) && {obstacle})};
     });
 }
@@ -79,8 +78,8 @@ function advicePassed({limits}: Unnoticed, catalog: Catalog): Notice[] {
     const advised = limitRowOf(id, catalog).value;
     if (id !== "objects-per-type" || status === "over" || numberOf(demand) <= advised) return [];
     const measured = numberOf(capacity);
-    const told = {managementCluster, demand: formatShort(numberOf(demand)), noun, advised, measured};
-    return notice(catalog, `advice-passed/${id}`, told, {field: fieldOf(id, catalog), source});
+    const fillings = {managementCluster, demand: formatShort(numberOf(demand)), noun, advised, measured};
+    return notice(catalog, `advice-passed/${id}`, fillings, {field: fieldOf(id, catalog), source});
   });
 }
 
@@ -146,8 +145,8 @@ function extrapolated({scenario}: Unnoticed, sized: readonly SizedPart[], catalo
     const figures = beyond.map(({label}) => lowerFirst(label));
     const ends = beyond.map(({measuredTo}) => measuredTo ?? 0);
     const [least, most] = [Math.min(...ends), Math.max(...ends)];
-    const told = {here, figures, count: figures.length, least, most: most > least && most};
-    return notice(catalog, `extrapolated/${figures.length > MOST_NAMED ? "many" : "few"}`, told, {
+    const fillings = {here, figures, count: figures.length, least, most: most > least && most};
+    return notice(catalog, `extrapolated/${figures.length > MOST_NAMED ? "many" : "few"}`, fillings, {
       source: first.source
     });
   });
@@ -213,7 +212,6 @@ function workersInPools({scenario, demand}: Unnoticed, catalog: Catalog) {
   return notice(catalog, `machine-pools/${isEach ? "each" : "others"}`);
 }
 
-/** Control-plane machines of a cluster, for each class there is. */
 function planesOf({classes, controlPlaneMachines}: Scenario): readonly number[] {
   return classes.length ? classes.map((row) => row.controlPlaneMachines) : [controlPlaneMachines];
 }

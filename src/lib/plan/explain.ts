@@ -84,7 +84,6 @@ function explainSum(
   return sumOver(lines, keys, missing, ({unit, label}) => `Sum of ${unit.startsWith("USD") ? "lines" : label}`);
 }
 
-/** The sum of what stands at the same place in several lines. */
 function sumOver(
   lines: readonly {readonly id: string}[],
   keys: readonly string[],

@@ -79,9 +79,9 @@ function beyondGuide({parts, catalog, plan: {management}}: Facts) {
   if (!worst) return undefined;
   const {id, clusters, machines} = worst;
   const others = beyond.length - 1;
-  const told = {mostClusters, mostMachines, worst: id, clusters, machines, others};
+  const fillings = {mostClusters, mostMachines, worst: id, clusters, machines, others};
   const field = management.layout === "single" || management.layout === "sharded" ? "layout" : "managementClusters";
-  return notice(catalog, "beyond-guide", told, {field, source});
+  return notice(catalog, "beyond-guide", fillings, {field, source});
 }
 
 function density({plan: {scenario}, catalog}: Facts) {
@@ -155,8 +155,8 @@ function editionLimit({plan: {scenario}, parts, catalog}: Facts) {
   if (!row) return undefined;
   const clusters = row.per === "fleet" ? scenario.clusters : Math.max(...parts.map((part) => part.clusters));
   if (clusters <= row.clustersHigh) return undefined;
-  const told = {edition: row.label, recommended: row.printedClusters, clusters};
-  return notice(catalog, `edition-limit/${row.per}`, told, {
+  const fillings = {edition: row.label, recommended: row.printedClusters, clusters};
+  return notice(catalog, `edition-limit/${row.per}`, fillings, {
     level: row.openEnded ? "info" : "warning",
     source: row.source
   });
@@ -201,7 +201,7 @@ function upgrades({plan: {scenario, ladder}, parts, catalog}: Facts): Notice[] {
   if (!largest) return [];
   const upgrade = inNumbers(() => upgradeOf(largest, contextOf(scenario, catalog)));
   const {clusterHours, providerHours, providerAtOnce, windowHours, surgeOfAll} = upgrade;
-  const told = {
+  const fillings = {
     misfit: upgradeMisfit(upgrade, catalog),
     machines: providerHours > windowHours && providerAtOnce,
     deployments: clusterHours.likely > windowHours && "MachineDeployments"
@@ -212,6 +212,6 @@ function upgrades({plan: {scenario, ladder}, parts, catalog}: Facts): Notice[] {
     ...(scenario.priceBook === "onprem" && scenario.hosts === "existing"
       ? [notice(catalog, "managers-upgrade", room)]
       : []),
-    ...(upgrade.holds.likely ? [] : [notice(catalog, `upgrade-window/${isAssumed ? "assumed" : "set"}`, told)])
+    ...(upgrade.holds.likely ? [] : [notice(catalog, `upgrade-window/${isAssumed ? "assumed" : "set"}`, fillings)])
   ];
 }

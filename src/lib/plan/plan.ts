@@ -69,7 +69,6 @@ function ladderOf(largest: Part | undefined, {input, catalog}: Context): PlanVal
   };
 }
 
-/** The hardware of a plan, and where each figure of it stands in the plan. */
 export interface PlannedHardware extends Readonly<Record<Column, Range>> {
   readonly paths: Readonly<Record<Column, string>>;
   readonly hosts?: Range;

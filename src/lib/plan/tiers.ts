@@ -123,11 +123,10 @@ function addedBy(before: Plan, after: Plan, catalog: Catalog): Added {
   };
 }
 
-/** Why a tier is on or off, and what switches it on. */
 function choiceOf(id: TierRow["id"], isOn: boolean, planned: Plan, catalog: Catalog): Pick<TierRow, "why" | "input"> {
   const {scenario, management} = planned;
-  const why = (reason: string, input: ScenarioInput | null = null, told: Fillings = {}) => ({
-    why: say(catalog, `tier/${reason}`, told),
+  const why = (reason: string, input: ScenarioInput | null = null, fillings: Fillings = {}) => ({
+    why: say(catalog, `tier/${reason}`, fillings),
     input
   });
   if (id === "etcd" || id === "observability" || id === "controllers") {

@@ -29,9 +29,9 @@ export function versionNotices(scenario: Versions, catalog: Catalog): Notice[] {
   const {capiVersion: capi} = scenario;
   const ends = contractEnd(scenario, catalog);
   const chosen = capi === capiFor(scenario.provider, scenario.providerVersion) ? "by-plan" : "chosen";
-  const told = {provider, builtWith, capi, contract};
+  const fillings = {provider, builtWith, capi, contract};
   return [
-    ...(builtWith === capi ? [] : [notice(catalog, `untested-versions/${chosen}`, told, {source})]),
+    ...(builtWith === capi ? [] : [notice(catalog, `untested-versions/${chosen}`, fillings, {source})]),
     ...(needs ? [notice(catalog, "provider-needs", {provider, needs}, {source})] : []),
     ...(ends ? [contractEnds(ends, catalog)] : [])
   ];

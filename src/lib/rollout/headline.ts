@@ -22,7 +22,7 @@ export function rolloutHeadline(
     .sort((a, b) => b.minutes - a.minutes)
     .slice(0, NAMED)
     .map(({id, minutes}) => `${nameOf(id)} (${formatDuration(minutes)})`);
-  const told = {
+  const fillings = {
     clusters: scenario.clusters,
     time: formatDuration(time.minutes),
     slowest: nameOf(time.slowest),
@@ -31,7 +31,7 @@ export function rolloutHeadline(
   };
   const atOnce = {clusters: fleet.clustersAtOnce.likely, machines: fleet.surgeMachines.likely};
   const said = [
-    say(catalog, "rollout-time", told),
+    say(catalog, "rollout-time", fillings),
     // of the whole fleet, as the sentence before it: management clusters upgrade theirs side by side
     upgradeMisfit(upgrade, catalog) ?? say(catalog, "rollout-upgrade", {hours: upgrade.windowHours, ...atOnce}),
     paceWords(scenario, provisioning, catalog)

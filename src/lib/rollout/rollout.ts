@@ -88,8 +88,8 @@ export function paceWords(
 ): string {
   if (provider === "nutanix" || prismCreateSeconds !== "auto") return "";
   const [low, likely, high] = levels.map((level) => secondsWords(seconds[level]));
-  const told = {machines: atOnce, likely, low, high, provider: optionText(fields.provider, provider)};
-  return say(catalog, "rollout-pace", told);
+  const fillings = {machines: atOnce, likely, low, high, provider: optionText(fields.provider, provider)};
+  return say(catalog, "rollout-pace", fillings);
 }
 
 const LONG_SECONDS = 90;

@@ -104,8 +104,8 @@ export function upgradeMisfit(upgrade: Misfit, catalog: Catalog): string | undef
   const verdict = verdictOf(upgrade);
   if (verdict === "holds") return undefined;
   const [low, , high] = levels.map((level) => formatDuration(upgrade.shortestHours[level] * 60));
-  const told = {window: upgrade.windowHours, low, high: low === high ? undefined : high};
-  return say(catalog, `upgrade-misfit/${verdict}`, told);
+  const fillings = {window: upgrade.windowHours, low, high: low === high ? undefined : high};
+  return say(catalog, `upgrade-misfit/${verdict}`, fillings);
 }
 
 type Misfit = Pick<Numbers<Upgrade>, "windowHours" | "shortestHours" | "holds">;

@@ -195,7 +195,6 @@ type UnitCounts = ReturnType<typeof unitCounts>;
 
 const KINDS = "demand/object-kinds.csv";
 
-/** Sums over the rows of object-kinds.csv and series-per-object.csv, once for a provider. */
 function unitCounts(catalog: Catalog, provider: Provider) {
   const kinds = kindsOf(catalog, provider);
   const customResources = kinds.filter(({customResource}) => customResource);

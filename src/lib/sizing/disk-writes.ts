@@ -48,7 +48,6 @@ export function etcdWrites(targets: readonly TargetValues[], context: Context): 
   return {iops, writeMBps, latencyMs};
 }
 
-/** What stands on the nodes of a row writes to the same disk. */
 function together([first = noWrites, ...others]: readonly DiskWrites[]): DiskWrites {
   if (!others.length) return first;
   const of = (key: keyof DiskWrites) => [first, ...others].flatMap((writes) => writes[key] ?? []);

@@ -109,7 +109,6 @@ export const isBeyondLarge = (tier: TierId): tier is "xl" | "extreme" => tier ==
 
 const EDITIONS = "guide/editions.csv";
 
-/** Which of the guide's tables sizes a management cluster, and where in it the cluster lies. */
 export interface Table {
   readonly tier: Exclude<TierId, "extreme">;
   readonly position: Value;
@@ -141,7 +140,6 @@ export function tablesOf(tables: readonly Table[]): Table["tier"][] {
   return tierIds.filter((id): id is Table["tier"] => used.has(id));
 }
 
-/** The figures of a line of the bill. */
 export const columns = {
   nodes: {name: "nodes", unit: "nodes"},
   vcpu: {name: "vCPU per node", unit: "vCPU"},

@@ -12,7 +12,6 @@ import type {Context, PartLoad} from "./context.js";
 import type {DemandValues} from "./demand.js";
 import {type Column, columnIds, columns, eachColumn} from "./guide.js";
 import {
-  besidePlatform,
   controllerSizes,
   controlPlaneSizes,
   type Dedicated,
@@ -25,6 +24,7 @@ import {
   prometheusSizes,
   type Site,
   type Sizes,
+  sharedRequests,
   smallFleetSizes,
   workerSizes
 } from "./node-sizes.js";
@@ -37,7 +37,7 @@ import {
   type Platform,
   platformOf,
   platformRequests,
-  requestsBeside
+  roomForPlatform
 } from "./platform.js";
 import type {TargetValues} from "./targets.js";
 
@@ -60,8 +60,10 @@ export function askedRows(
     sizedByDemand({...row, storageClass: "SSD"}, sizes({row, demand, context, largest, dedicated}));
   const onServers = isOnServers(platform, context);
   const hostsEtcd = !dedicated.etcd;
-  const beside = [...(hostsEtcd ? ["etcd"] : []), ...(onServers ? [label] : [])];
-  const component = onServers ? formatList(["Control plane", ...beside]) : ["Control plane", ...beside].join(" with ");
+  const colocated = [...(hostsEtcd ? ["etcd"] : []), ...(onServers ? [label] : [])];
+  const component = onServers
+    ? formatList(["Control plane", ...colocated])
+    : ["Control plane", ...colocated].join(" with ");
   const controlPlane = {role: "control-plane", component, hostsEtcd} as const;
   const hasOwnNodes = dedicated.etcd || dedicated.observability || dedicated.controllers;
   const everything = {...controlPlane, component: `Control plane, etcd and ${label}`};
@@ -101,11 +103,11 @@ export function largerRows(rows: readonly SizedRow[], demand: DemandValues, cont
   const platform = platformOf(context);
   const hasServers = isOnServers(platform, context);
   const hasWorkers = isSizedByMaker(platform, "platform", context);
-  const beside = hasWorkers ? undefined : requestsBeside(demand, context);
+  const platformRoom = hasWorkers ? undefined : roomForPlatform(demand, context);
   const runsControllers = ({role}: SizedRow) =>
     role === "controllers" || (!dedicated && role !== "control-plane" && role !== "etcd");
   const asked = (row: SizedRow) => {
-    const site = {row, demand, context, beside, largest, shared: row.nodes.low};
+    const site = {row, demand, context, platformRoom, largest, shared: row.nodes.low};
     const own = sizesAt(site, row.nodes, !dedicated);
     if (hasServers && row.role === "control-plane") return asMakerSays(own, site, platform, null);
     return hasWorkers && runsControllers(row) ? makersWorkers(own, site, platform) : own;
@@ -155,7 +157,7 @@ export function largerRow(guide: SizedRow, demand: SizedRow): SizedRow {
   return {...totalled(guide, ranges, ranges.nodes), basis, source};
 }
 
-/** Nodes of a management cluster that renew leases and have series of their own: those that demand asks for. */
+/** Nodes of a management cluster that renew leases and have series of their own, as demand asks for them. */
 export function ownNodes(context: Context): Value {
   const {rule} = context;
   return sumValues("Management nodes", "nodes", [etcdMembersOf(context), rule("controller-nodes")]);
@@ -264,10 +266,10 @@ function isOnServers(platform: Platform, context: Context): boolean {
 }
 
 /**
- * Nodes as a maker sizes them, or for what was measured, with what stands beside the platform and one node lost; never
- * below what demand asks for. What `beside` has is not in the maker's figures.
+ * Nodes as a maker sizes them, or for what was measured, with one node lost; never below what demand asks for.
+ * `others` are requests that the maker's figures do not contain.
  */
-function asMakerSays(own: Sizes, site: Site, {row}: Platform, beside: Amount<Term> | null): Sizes {
+function asMakerSays(own: Sizes, site: Site, {row}: Platform, others: Amount<Term> | null): Sizes {
   const {demand, context, largest: most} = site;
   const {component} = site.row;
   const {input} = context;
@@ -278,23 +280,23 @@ function asMakerSays(own: Sizes, site: Site, {row}: Platform, beside: Amount<Ter
   if (row.sizedBy === "use") {
     const use = measuredUse(row.id, demand, context);
     const forUse = (key: AmountKey) => {
-      const all = beside ? size(key, " that everything uses")`${use[key]} + ${beside[key]}` : use[key];
+      const all = others ? size(key, " that everything uses")`${use[key]} + ${others[key]}` : use[key];
       return size(key, " for what is used")`
         ceil({in use}${all} / (({nodes}${own.nodes} − 1) × (1 − {kept free in %}${free} %)))`;
     };
     return {...own, ...amountOf((key) => raised(key, forUse(key)))};
   }
   const maker = makerSizes(row.id, demand, context);
-  const used = beside && makersUse(row.id, demand, context);
-  // larger where what stands beside the platform does not fit into what that leaves
-  const withBeside = (key: AmountKey) =>
+  const used = others && makersUse(row.id, demand, context);
+  // larger where the other requests do not fit into what the platform leaves
+  const withOthers = (key: AmountKey) =>
     used
       ? size(key, " by its maker")`
-        max({size}${maker[key]}, ceil(({in use}${used[key]} + {beside}${beside[key]})
+        max({size}${maker[key]}, ceil(({in use}${used[key]} + {other pods}${others[key]})
         / ({nodes}${maker.nodes} × (1 − {kept free in %}${free} %))))`
       : maker[key];
   return {
-    ...amountOf((key) => raised(key, withBeside(key))),
+    ...amountOf((key) => raised(key, withOthers(key))),
     nodes: figure(`${component}: nodes`, "nodes")`max(${own.nodes}, ${maker.nodes})`,
     storageGB: figure(`${component}: storage`, "GB")`max(${own.storageGB}, ${maker.storageGB})`
   };
@@ -303,12 +305,12 @@ function asMakerSays(own: Sizes, site: Site, {row}: Platform, beside: Amount<Ter
 function serversForAll(own: Sizes, site: Site, platform: Platform): Sizes {
   const {demand, context} = site;
   const {component} = site.row;
-  const all = [platformRequests(platform, demand, context), ...besidePlatform(site, platform)];
-  const beside = amountOf((key) => {
+  const all = [platformRequests(platform, demand, context), ...sharedRequests(site, platform)];
+  const others = amountOf((key) => {
     const each = all.map((amount) => amount[key]);
     return figure(`${component}: ${amountWords[key]} beside the platform`, amountUnits[key], sum, ...each);
   });
-  const sizes = asMakerSays(own, site, platform, beside);
+  const sizes = asMakerSays(own, site, platform, others);
   const disk = figure(`${component}: storage for everything`, "GB");
   return {...sizes, storageGB: disk`max(${sizes.storageGB}, ${metricsDisk(site)})`};
 }

@@ -21,7 +21,6 @@ export interface Fleet {
   readonly demand: () => FleetDemand;
 }
 
-/** What stands above the management clusters of a bill. */
 export function layerOf({bill}: {readonly bill: readonly {readonly role: Role}[]}): "none" | "fleet" | "hierarchical" {
   const has = (wanted: Role) => bill.some(({role}) => role === wanted);
   return has("federation-controller") ? "hierarchical" : has("fleet-control-plane") ? "fleet" : "none";
@@ -71,7 +70,6 @@ interface Place {
   readonly managementCluster?: string | null;
 }
 
-/** Makes a line of a guide row: of its nodes, or of one instance, which `each` counts. */
 function lineMaker(position: Value, context: Context) {
   return (rowId: string, {id, region, managementCluster = null}: Place, each?: Value): BillLineValues => {
     const row = rowById(context.catalog.bill, rowId, BILL);
@@ -92,12 +90,10 @@ function lineMaker(position: Value, context: Context) {
 
 const oneForEach = formula("1, on a line for each of them", "count");
 
-/** One, or one of several that have a line each. */
 function instancesOf(component: string, one: Value, each?: Value): Value {
   return each === undefined ? one : figure(`${component}: instances`, "instances", oneForEach, each);
 }
 
-/** Where the observability units of the hubs stand: in the regions, by their management clusters. */
 function hubPlaces({regions}: Placement, hubs: Value): Place[] {
   const shares = regions.map(({managementClusters}) => numberOf(managementClusters) || Number.MIN_VALUE);
   const seats = apportion(numberOf(hubs), shares);

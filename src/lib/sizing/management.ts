@@ -12,7 +12,6 @@ import type {Advice} from "./guide.js";
 
 export type Layout = Exclude<(typeof layouts)[number], "auto">;
 
-/** Management clusters, and what lies in which region. */
 export interface Placement {
   readonly layout: Layout;
   readonly clusters: Value;
@@ -107,7 +106,6 @@ function wantedManagementClusters(
   return advice ? wanted`max(${places}, ${advice.counts[0]}, ${advice.counts[1]})` : wanted`{regions}${places}`;
 }
 
-/** Every region with its part of the fleet, and all management clusters in the first one. */
 function managedFromFirst(clusters: Value, context: Context): ManagedRegion[] {
   const {scenario, input} = context;
   const {regions} = scenario;

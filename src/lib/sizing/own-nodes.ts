@@ -3,7 +3,6 @@ import type {Range} from "../model/estimates.js";
 import type {Numbers} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
 
-/** Nodes of one size. */
 export interface OwnNodes {
   readonly nodes: number;
   readonly role: "control-plane" | "worker";
@@ -12,7 +11,6 @@ export interface OwnNodes {
   readonly storageGB: number;
 }
 
-/** Those that a scenario says one has. */
 export function ownNodesOf({ownNodes: own}: Pick<Scenario, "ownNodes">): OwnNodes[] {
   const size = (role: OwnNodes["role"], nodes = 0, vcpu = 0, memoryGiB = 0): OwnNodes[] =>
     nodes && vcpu && memoryGiB ? [{nodes, role, vcpu, memoryGiB, storageGB: 0}] : [];

@@ -68,7 +68,6 @@ export interface PlannedPlatform {
   readonly syncMinutes: {readonly byDefault: Estimate<Value>; readonly tuned: Estimate<Value>} | null;
 }
 
-/** A management cluster as it is sized. */
 interface Site {
   readonly part: {readonly id: string};
   readonly demand: DemandValues;
@@ -189,7 +188,6 @@ function clusterApiParts({demand, rows, platform, context}: Scene): PlatformPart
 
 const named = ({id, label: name, topic, source}: ComponentRow) => ({id, name, topic, source});
 
-/** What a part is, but for what it asks for. */
 type What = Pick<PlatformPart, "id" | "name" | "group" | "role"> & Partial<Pick<PlatformPart, "topic" | "source">>;
 
 function part({id, name, group, topic = null, role, source = "headroom"}: What, amount: Amount<Term>): PlatformPart {
@@ -214,7 +212,6 @@ function apiServers({demand, rows, context}: Scene): Amount<Term> {
 
 const isServer = ({role}: Site["rows"][number]) => role === "control-plane";
 
-/** What each of some nodes takes, in all. */
 function onAll<Nodes extends Term, Each extends Term>(name: string, nodes: Nodes, each: Amount<Each>) {
   return amountOf((key) => figure(`${amountWords[key]} of ${name}`, amountUnits[key], product, nodes, each[key]));
 }

@@ -35,7 +35,6 @@ export interface Component {
   readonly count: Value | undefined;
 }
 
-/** The platform of a scenario, found once for all plans that choose alike. */
 export interface Platform {
   readonly row: PlatformRow;
   /** What runs once on each management cluster, without the Prometheus. */
@@ -154,7 +153,6 @@ function memoryOfApplication(measured: Value, {input, rule}: Context): Value {
     {measured}${measured} × {its objects}${input("objectsPerApplication")} / {there}${rule("application-objects")}`;
 }
 
-/** The same with the least and the most that others needed. */
 export function requestRange(one: Component, load: PartLoad, context: Context): Amount<Term> {
   const likely = requestOf(one, load, context);
   const {label, timesLow, timesHigh} = one.row;
@@ -204,7 +202,7 @@ export function platformRequests(platform: Platform, load: PartLoad, context: Co
 }
 
 /** The same for nodes that carry others as well, and not less than what the maker's workers carry with one lost. */
-export function requestsBeside(load: PartLoad, context: Context): Amount | undefined {
+export function roomForPlatform(load: PartLoad, context: Context): Amount | undefined {
   const platform = platformOf(context);
   const {row} = platform;
   if (!platform.components.length) return undefined;
