@@ -8,7 +8,7 @@ import {amountBounds, checkField} from "../lib/scenario/parse.js";
 import {toThreeDigits} from "../lib/text/format.js";
 import {readNumber} from "../lib/text/numbers.js";
 import {messageOf} from "../lib/text/parse.js";
-import {fileName, readBytes, save} from "./files.js";
+import {fileButton, fileName, readBytes, save, TABLE_FILES} from "./files.js";
 import {setParameter} from "./kept.js";
 import {priceBook} from "./prices.js";
 import {change} from "./scenario.js";
@@ -85,7 +85,6 @@ export function ownPriceBook({ownBook}: ScenarioInput, book: PriceBook): HTMLEle
   const said = html`<div class="message" role="alert"></div>`;
   const tell = (...lines: (string | HTMLElement)[]) =>
     said.replaceChildren(...lines.map((line) => html`<p>${line}</p>`));
-  const file = html<HTMLInputElement>`<input type="file" accept=".csv,.tsv,.txt,.xlsx,text/csv" hidden aria-label="Price book file">`;
   const take = async () => {
     const {formatPriceBook} = await import("../lib/cost/own-prices.js");
     save(fileName("prices", {name: book.own || book.id, clusters: 0}, "csv"), formatPriceBook(book), "text/csv");
@@ -94,10 +93,7 @@ export function ownPriceBook({ownBook}: ScenarioInput, book: PriceBook): HTMLEle
     deleteBook(ownBook ?? "");
     change({ownBook: undefined}, `${ownBook} is removed.`);
   };
-  file.addEventListener("change", async () => {
-    const [chosen] = file.files ?? [];
-    file.value = "";
-    if (!chosen) return;
+  const open = async (chosen: File) => {
     try {
       const name = chosen.name.replace(/\p{Cc}/gu, "").slice(0, fields.ownBook.most);
       const [{openPriceBook, priceDoubts}, {priceBookForm}, {fileTable}, shipped] = await Promise.all([
@@ -124,10 +120,10 @@ export function ownPriceBook({ownBook}: ScenarioInput, book: PriceBook): HTMLEle
     } catch (error) {
       tell(...`${chosen.name}: ${messageOf(error)}`.split("\n"), "Prices are unchanged.");
     }
-  });
+  };
   return html`<div><div class="row"><button type="button" onclick=${take}>These prices (CSV)</button>
-    <button type="button" onclick=${() => file.click()}>Use your own price book</button>
-    ${ownBook ? html`<button type="button" onclick=${forget}>Remove ${ownBook}</button>` : ""}</div>${file}${said}</div>`;
+    ${fileButton("Use your own price book", "Price book file", open, TABLE_FILES)}
+    ${ownBook ? html`<button type="button" onclick=${forget}>Remove ${ownBook}</button>` : ""}</div>${said}</div>`;
 }
 
 /** What a row of the price book is called. */

@@ -26,6 +26,19 @@ export function downloads(...files: readonly HTMLElement[]): HTMLElement {
   return menu;
 }
 
+/** A button that asks for a file; the same one may be chosen again. */
+export function fileButton(text: string, name: string, use: (file: File) => void, accept = ""): HTMLElement {
+  const input = html<HTMLInputElement>`<input type="file" accept=${accept || false} hidden aria-label=${name}>`;
+  input.addEventListener("change", () => {
+    const [chosen] = input.files ?? [];
+    input.value = "";
+    if (chosen) use(chosen);
+  });
+  return html`<span><button type="button" onclick=${() => input.click()}>${text}</button>${input}</span>`;
+}
+
+export const TABLE_FILES = ".csv,.tsv,.txt,.xlsx,text/csv";
+
 /** "headroom-bill-300-clusters.csv". */
 export function fileName(what: string, {name, clusters}: Pick<Scenario, "name" | "clusters">, ending: string): string {
   const of = (name || `${clusters} clusters`)
@@ -46,7 +59,7 @@ export async function readBytes(file: File, most = MOST_FILE_BYTES): Promise<Uin
   const reader = file.stream().pipeThrough(new DecompressionStream("gzip")).getReader();
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
     size += part.value.length;
-    refuse(size, most);
+    if (size > most) refuse(Number.POSITIVE_INFINITY, most);
     parts.push(part.value);
   }
   return new Uint8Array(await new Blob(parts).arrayBuffer());

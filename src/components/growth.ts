@@ -4,7 +4,7 @@ import {formatGrowth, parseGrowth} from "../lib/growth/input.js";
 import {milestonesForm, milestonesTable, readMilestones} from "../lib/growth/milestones-table.js";
 import {fieldName} from "../lib/scenario/field-kinds.js";
 import {messageOf} from "../lib/text/parse.js";
-import {readBytes} from "./files.js";
+import {fileButton, readBytes, TABLE_FILES} from "./files.js";
 import {typedBox} from "./inputs.js";
 import {setParameters} from "./kept.js";
 
@@ -63,7 +63,6 @@ function milestonesBox({milestones = []}: GrowthInput, use: (milestones: unknown
   const {label, help} = growthFields.milestones;
   const said = html`<p class="message" role="alert"></p>`;
   const box = html<HTMLTextAreaElement>`<textarea rows="5" spellcheck="false" placeholder="2027-06-01, 400, 8000" aria-label=${label}>${milestones.length ? milestonesTable(milestones) : ""}</textarea>`;
-  const file = html<HTMLInputElement>`<input type="file" accept=".csv,.tsv,.txt,.xlsx,text/csv" hidden aria-label="Milestones file">`;
   const read = (notes: readonly string[]) => {
     const found = readMilestones(box.value);
     if ("problem" in found) {
@@ -75,10 +74,7 @@ function milestonesBox({milestones = []}: GrowthInput, use: (milestones: unknown
     use(found.milestones);
   };
   box.addEventListener("change", () => read([]));
-  file.addEventListener("change", async () => {
-    const [chosen] = file.files ?? [];
-    file.value = "";
-    if (!chosen) return;
+  const open = async (chosen: File) => {
     try {
       const {fileTable} = await import("../lib/text/table-file.js");
       const {text, notes} = await fileTable(await readBytes(chosen), milestonesForm);
@@ -87,6 +83,6 @@ function milestonesBox({milestones = []}: GrowthInput, use: (milestones: unknown
     } catch (error) {
       said.textContent = `${chosen.name}: ${messageOf(error)}. Nothing has changed.`;
     }
-  });
-  return html`<div class="milestones"><p class="aside">${help}</p>${box}${said}<button type="button" onclick=${() => file.click()}>Open a spreadsheet or CSV file</button>${file}</div>`;
+  };
+  return html`<div class="milestones"><p class="aside">${help}</p>${box}${said}${fileButton("Open a spreadsheet or CSV file", "Milestones file", open, TABLE_FILES)}</div>`;
 }

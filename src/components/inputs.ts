@@ -2,7 +2,7 @@ import {bisectLeft} from "d3-array";
 import {html} from "htl";
 import {type Field, fieldId, fieldName, type NumberField} from "../lib/scenario/field-kinds.js";
 import {type FieldKey, fields, type Scenario, type ScenarioInput} from "../lib/scenario/fields.js";
-import {fieldText, optionText} from "../lib/scenario/link.js";
+import {optionText, typedText} from "../lib/scenario/link.js";
 import {expectation, parseField} from "../lib/scenario/parse.js";
 import {versionsOf} from "../lib/scenario/scenario.js";
 import {platformIdOf} from "../lib/sizing/platform.js";
@@ -74,7 +74,7 @@ const TYPING_REST_MS = 500;
  * A box that takes what a link takes, in the way people write numbers. What is typed counts when the typing rests or the box is
  * left, nothing at all is the default, and what does not hold stays there with a message while the value of before counts.
  */
-export function typedBox(field: Field, set: Set) {
+export function typedBox(field: Field, set: Set, read = (text: string) => parseField(field, text, "box")) {
   const word = ["auto", "none"].find((word) => word === field.default);
   const control = html<HTMLInputElement>`<input type="text" autocomplete="off" inputmode=${isCount(field) ? "numeric" : false} placeholder=${field.type === "date" ? "2028-12" : (word ?? "none")}>`;
   const message = html`<small class="message" role="alert"></small>`;
@@ -85,7 +85,7 @@ export function typedBox(field: Field, set: Set) {
   function take(isDone: boolean): void {
     clearTimeout(timer);
     const text = control.value;
-    const checked = text.trim() === "" ? {value: undefined} : parseField(field, text, "box");
+    const checked = text.trim() === "" ? {value: undefined} : read(text);
     if (!isDone && ("problem" in checked || text.trim() === "" || /[.,:]\s*$/.test(text))) return; // more may follow
     isTyping = !isDone;
     const nearest = "problem" in checked ? checked.nearest : undefined;
@@ -115,7 +115,7 @@ export function typedBox(field: Field, set: Set) {
 
 export function typedControl(key: FieldKey, set: Set) {
   const {control, message, write} = typedBox(fields[key], set);
-  const show = (scenario: Scenario, input: ScenarioInput) => write(fieldText(key, scenario), input[key] !== undefined);
+  const show = (scenario: Scenario, input: ScenarioInput) => write(typedText(key, scenario), input[key] !== undefined);
   return {control, message, show};
 }
 
@@ -133,6 +133,7 @@ export function slider(key: "clusters" | "machines", set: (value: number) => voi
   range.addEventListener("input", () => set(stops[range.valueAsNumber] ?? field.min));
   const show = (scenario: Scenario) => {
     range.valueAsNumber = bisectLeft(stops, scenario[key]);
+    range.disabled = scenario.classes.length > 0; // the fleet is their sum
     range.setAttribute("aria-valuetext", formatQuantity(scenario[key], field.unit));
   };
   return Object.assign(range, {show});

@@ -1,16 +1,9 @@
 import {html} from "htl";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {formatComparison, parseComparison} from "../lib/compare/link.js";
+import {addMonths, firstOfNextMonth} from "../lib/growth/dates.js";
 import {fieldId} from "../lib/scenario/field-kinds.js";
-import {
-  type FieldKey,
-  fields,
-  fieldsOf,
-  foldedGroups,
-  openGroups,
-  type Scenario,
-  type ScenarioInput
-} from "../lib/scenario/fields.js";
+import {type FieldKey, fields, fieldsOf, groups, type ScenarioInput} from "../lib/scenario/fields.js";
 import {formatScenarioFile, parseScenarioFile} from "../lib/scenario/file.js";
 import {
   type FromLink,
@@ -24,25 +17,21 @@ import {
 import {
   changedFields,
   completeScenario,
+  type Preset,
   presets,
   scenarioProblem,
   withoutOverriddenFields
 } from "../lib/scenario/scenario.js";
-import {atClusters} from "../lib/sizing/management.js";
 import {formatCount} from "../lib/text/format.js";
 import {messageOf} from "../lib/text/parse.js";
+import {barInput, type Changes, inBar} from "./bar.js";
 import {classesEditor, regionsEditor} from "./editors.js";
-import {copy, fileName, readText, save} from "./files.js";
-import {choiceControl, type FieldInput, fieldInput, slider, typedControl} from "./inputs.js";
+import {copy, fileButton, fileName, readText, save} from "./files.js";
+import {type FieldInput, fieldInput} from "./inputs.js";
 import {remember, remembered, saveScenario} from "./storage.js";
-
-/** Fields to set; undefined takes a field back to its default. */
-type Changes = {readonly [Key in FieldKey]?: ScenarioInput[Key] | undefined};
 
 type ScenarioElement = HTMLElement & {value: ScenarioInput};
 
-/** Fields whose inputs stand in the row that is always there. */
-const inRow: readonly FieldKey[] = ["clusters", "machines", "to", "by", "provider", "platform"];
 const REST_MS = 400;
 const SPOKEN_MS = 600;
 const MOST_UNDONE = 200;
@@ -102,9 +91,7 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
     return made;
   };
   const set = (changes: Changes) => replace({...value, ...changes});
-  const setter = (key: FieldKey) => (next: unknown) => set({[key]: next});
 
-  const regions = html`<button type="button" class="chip" onclick=${() => openAt(".rows input")}></button>`;
   const changed = html`<ul class="changes" aria-label="What is set"></ul>`;
   const more = html`<button type="button" aria-expanded="false" onclick=${() => open(Boolean(drawer.hidden))}>More</button>`;
   const said = html`<p class="toast" role="status"></p>`;
@@ -112,40 +99,26 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
   const opening = html`<div class="opening" role="alert"></div>`;
   const link = html`<p class="permalink print-only"></p>`;
   const say = (text: string, undoable = false) => said.replaceChildren(text, undoable ? undoButton() : "");
-  const file = html<HTMLInputElement>`<input type="file" hidden aria-label="Scenario file">`;
-  file.addEventListener("change", () => openFile(file.files?.[0]));
+  const end = html`<span class="end">${more}${button("Share", shareLink)}</span>`;
+  const bar = input(barInput(set, () => edit("regions"), end));
 
-  const bar = html`<div class="bar">
-    ${input(inBar("clusters", "clusters", setter("clusters")))}${input(slider("clusters", dragClusters))}
-    ${input(inBar("machines", "machines", setter("machines")))}${input(slider("machines", (machines) => set({machines})))}<i></i>
-    ${input(inBar("to", "clusters by", setter("to")))}${input(inBar("by", "", setter("by")))}<i></i>
-    ${input(inBar("provider", "Runs on", (provider) => set({provider, priceBook: undefined})))}
-    ${input(inBar("platform", "Platform", setter("platform")))}${regions}
-    <span class="end">${more}${undoButton()}<button type="button" onclick=${shareLink}>Share</button><button type="button" onclick=${saveFile}>Save</button></span></div>`;
-
-  const groups = [...openGroups, ...foldedGroups].map((group) => {
-    const keys = fieldsOf(group).filter((key) => !inRow.includes(key));
+  const fieldsets = groups.map((group) => {
+    const keys = fieldsOf(group).filter((key) => !inBar.includes(key));
     return html`<fieldset><legend>${group}</legend>${keys.map((key) => input(inputOf(key)))}</fieldset>`;
   });
-  const starts = presets.map(({label, input: preset}) =>
+  const starts = [...presets, exampleOnAws()].map(({label, input: preset}) =>
     button(label, () => replace(startedFrom(preset), `${label}.`))
   );
   const drawer = html`<div class="drawer" hidden>
-    <div class="row">${button("Open a file", () => file.click())}${button("Reset", () => replace({}, "Everything is at its default."))}
-      ${button("Save to compare", () => say(keepScenario()))}${file}</div>
-    <fieldset class="row"><legend>Start from</legend>${starts}</fieldset>${changed}<div class="groups">${groups}</div></div>`;
+    <div class="row">${undoButton()}${button("Save", saveFile)}${fileButton("Open a file", "Scenario file", openFile)}
+      ${button("Save to compare", () => say(keepScenario()))}${button("Reset", () => replace({}, "Everything is at its default."))}</div>
+    <fieldset class="row"><legend>Start from</legend>${starts}</fieldset>${changed}<div class="groups">${fieldsets}</div></div>`;
   const root = html<ScenarioElement>`<section class="scenario" aria-label="Scenario">${bar}${drawer}${opening}${link}${said}${spoken}</section>`;
 
   function inputOf(key: FieldKey): FieldInput {
     if (key === "regions") return regionsEditor((regions) => set({regions}));
     if (key === "classes") return classesEditor(set);
-    return fieldInput(key, setter(key));
-  }
-
-  /** A slider moves the fleet as it is: machines that were set keep their number for each cluster. */
-  function dragClusters(clusters: number): void {
-    const {machines} = atClusters(completeScenario(value, catalog), clusters);
-    set({clusters, ...(value.machines !== undefined && {machines})});
+    return fieldInput(key, (next) => set({[key]: next}));
   }
 
   const [past, future]: [ScenarioInput[], ScenarioInput[]] = [[], []];
@@ -185,7 +158,6 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
   function show(): void {
     const scenario = completeScenario(value, catalog);
     for (const each of inputs) each.show(scenario, value);
-    regions.textContent = regionsText(scenario);
     clearTimeout(resting);
     resting = setTimeout(rest, REST_MS);
   }
@@ -250,9 +222,12 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
     more.ariaExpanded = String(isOpen);
   }
 
-  function openAt(selector: string): void {
-    open(true);
-    root.querySelector<HTMLElement>(selector)?.focus();
+  function edit(key: FieldKey): void {
+    const isInBar = inBar.includes(key);
+    if (isInBar) bar.querySelector<HTMLElement>(".short-form [aria-expanded=false]")?.click();
+    open(!isInBar);
+    const id = fieldId(fields[key === "growthPercent" ? "to" : key]);
+    root.querySelector<HTMLElement>(key === "regions" ? ".rows input" : `#${id}`)?.focus();
   }
 
   async function shareLink(): Promise<void> {
@@ -275,9 +250,7 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
     }
   }
 
-  async function openFile(chosen: File | undefined): Promise<void> {
-    file.value = "";
-    if (!chosen) return;
+  async function openFile(chosen: File): Promise<void> {
     try {
       load({...parseScenarioFile(await readText(chosen), catalog), problems: []}, `${chosen.name} is open.`);
     } catch (error) {
@@ -297,7 +270,6 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
       return html`<p>${note}. ${button(take, taken)}</p>`;
     });
     opening.replaceChildren(...problems.map((problem) => html`<p>${problem}.</p>`), ...offers);
-    opening.hidden = !opening.childElementCount;
   }
 
   addEventListener("keydown", (event) => {
@@ -316,6 +288,9 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
   document.addEventListener("pointerdown", ({target}) => {
     if (target instanceof Node && !root.contains(target)) open(false);
   });
+  document.addEventListener("input", ({target}) => {
+    if (target instanceof Node && !root.contains(target)) bar.show(completeScenario(value, catalog), value); // a page may set growth
+  });
   addEventListener("pagehide", rest);
   document.addEventListener("click", rest, {capture: true}); // a link takes along what was set just before
   addEventListener("popstate", () => replace(parseLink(location.search, catalog).input));
@@ -323,7 +298,6 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
   show();
   tell(opened);
   Object.defineProperty(root, "value", {get: () => value, set: (next: ScenarioInput) => replace(next)});
-  const edit = (key: FieldKey) => openAt({regions: ".rows input"}[key as string] ?? `#${fieldId(fields[key])}`);
   page = {replace, load, edit, whenAtRest, element: root};
   return root;
 }
@@ -346,24 +320,14 @@ function startedFrom(preset: ScenarioInput): ScenarioInput {
   return {...kept, ...preset};
 }
 
-function inBar(key: FieldKey, words: string, set: (value: never) => void): FieldInput {
-  const {type, help} = fields[key];
-  const {control, message, show} = (type === "choice" ? choiceControl : typedControl)(
-    key,
-    set as (value: unknown) => void
-  );
-  control.ariaLabel = fields[key].label;
-  control.id = fieldId(fields[key]);
-  return Object.assign(html`<label title=${help}>${control}${type === "choice" ? "" : ` ${words}`}${message}</label>`, {
-    show
-  });
-}
-
-function regionsText({regions}: Scenario): string {
-  const [first] = regions;
-  return regions.length > 1 || !first || first.name === "region-1"
-    ? formatCount(regions.length, "regions")
-    : first.name;
+function exampleOnAws(): Pick<Preset, "label" | "input"> {
+  const regions = Object.entries({"us-east-1": 0.6, "eu-west-1": 0.4}).map(([name, share]) => ({
+    name,
+    share,
+    priceRegion: name
+  }));
+  const by = addMonths(firstOfNextMonth(new Date().toISOString().slice(0, 10)), 24);
+  return {label: "An example on AWS", input: {clusters: 300, provider: "aws", priceBook: "auto", to: 600, by, regions}};
 }
 
 function button(text: string, act: () => void): HTMLElement {

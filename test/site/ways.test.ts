@@ -2,7 +2,7 @@ import {readFileSync} from "node:fs";
 import type {Page} from "playwright-core";
 import {expect, test} from "vitest";
 import {lines, written} from "../own-cluster.js";
-import {goTo, headlineOf, sheetsOf, visit} from "./browser.js";
+import {goTo, headlineOf, openDrawer, sheetsOf, visit} from "./browser.js";
 import {settled} from "./settled.js";
 import {pressEach, untilStill} from "./still.js";
 
@@ -26,6 +26,7 @@ test("a fleet is typed, moved, taken back, shared, saved and opened again", asyn
   await expect.poll(() => clusters(page).inputValue()).toBe("1300");
   await untilStill(page);
   expect(page.url()).toContain("clusters=1300");
+  await button(page, /^More/).click();
   const saved = await fileOf(page, "Save");
   expect(JSON.parse(readFileSync(saved, "utf8"))).toMatchObject({clusters: 1_300});
   await button(page, "Undo").click();
@@ -37,7 +38,7 @@ test("a fleet is typed, moved, taken back, shared, saved and opened again", asyn
   );
   await page.getByLabel("Scenario file").setInputFiles(saved);
   await expect.poll(() => headlineOf(page)).toContain("1,300 clusters");
-  await button(page, /^More/).click();
+  await openDrawer(page);
   await button(page, "Reset").click();
   await expect.poll(() => headlineOf(page)).toBe(begun);
   expect(problems).toEqual([]);

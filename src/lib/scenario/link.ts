@@ -56,6 +56,15 @@ export function fieldText(key: FieldKey, input: ScenarioInput): string {
   return key === "regions" ? formatRegions(input.regions ?? fields.regions.default) : String(input[key]);
 }
 
+/** The same as people write it, where a field has words for that: "4 hosts, 16 cores, 64 GiB". */
+export function typedText(key: FieldKey, input: ScenarioInput): string {
+  const field: Field = fields[key];
+  if (field.type !== "amounts" || !field.spoken) return fieldText(key, input);
+  const amounts = (input[key] ?? {}) as Amounts;
+  const said = Object.entries(field.spoken).filter(([name]) => amounts[name] !== undefined);
+  return said.map(([name, [unit]]) => formatQuantity(amounts[name] ?? 0, unit, String)).join(", ");
+}
+
 /** Keeps what is legal in a query readable: commas, colons and at signs of regions. */
 function encode(text: string): string {
   return encodeURIComponent(text)
@@ -204,7 +213,7 @@ export function shownValue(key: FieldKey, input: ScenarioInput): string {
   if (typeof value === "number")
     return formatQuantity(value, fieldName(field) === field.label ? "" : (field.unit ?? ""));
   if (field.type === "amounts" && field.unit) return formatList(amountsOf(value as Amounts | undefined, field.unit));
-  return fieldText(key, input);
+  return typedText(key, input);
 }
 
 /** "licences 5,000 USD a month". */

@@ -11,7 +11,7 @@ export interface RunsOn {
 }
 
 /** The cloud runs the pools of workers and every control plane, that of the management cluster too. */
-export const allManaged = {workersIn: "managed-pools", controlPlaneMachines: 0, managedControlPlane: true} as const;
+const allManaged = {workersIn: "managed-pools", controlPlaneMachines: 0, managedControlPlane: true} as const;
 
 export const runsOnChoices: readonly RunsOn[] = providers.flatMap((provider) => {
   const [name, service] = [optionText(fields.provider, provider), managedServiceOf(provider)];

@@ -43,22 +43,23 @@ export function jsonInText(logged: string): string[] {
   const beginnings = /^[ \t]*(?=\{|\[\s*[{[\d\]])/gm;
   for (let found = beginnings.exec(text); found; found = beginnings.exec(text)) {
     const start = beginnings.lastIndex;
-    const end = endOf(text, start);
+    const {end} = bracketsAt(text, start);
     documents.push(text.slice(start, end));
     beginnings.lastIndex = end;
   }
   return documents;
 }
 
-function endOf(text: string, start: number): number {
-  let depth = 0;
+/** Where the first bracket from a place on closes, and how many are open at once until then. */
+function bracketsAt(text: string, start: number): {end: number; deepest: number} {
+  let [depth, deepest] = [0, 0];
   for (let at = start; at < text.length; at++) {
     const character = text[at];
     if (character === '"') at = quoteAfter(text, at);
-    else if (character === "{" || character === "[") depth++;
-    else if ((character === "}" || character === "]") && --depth === 0) return at + 1;
+    else if (character === "{" || character === "[") deepest = Math.max(deepest, ++depth);
+    else if ((character === "}" || character === "]") && --depth === 0) return {end: at + 1, deepest};
   }
-  return text.length;
+  return {end: text.length, deepest};
 }
 
 function quoteAfter(text: string, start: number): number {
@@ -135,21 +136,10 @@ const VERSION = /^v?(\d+\.\d+)(\.\d+)?(?:[-+][\w.+-]*)?$/i;
 
 const DEEPEST = 100;
 
-function nestingOf(json: string): number {
-  let [depth, deepest] = [0, 0];
-  for (let at = 0; at < json.length; at++) {
-    const character = json[at];
-    if (character === '"') at = quoteAfter(json, at);
-    else if (character === "{" || character === "[") deepest = Math.max(deepest, ++depth);
-    else if (character === "}" || character === "]") depth--;
-  }
-  return deepest;
-}
-
 /** @throws Error in words that follow the name of the file */
 export function parseJson(text: string): unknown {
   if (text.trim() === "") throw new Error("is empty");
-  if (nestingOf(text) > DEEPEST)
+  if (bracketsAt(text, 0).deepest > DEEPEST)
     throw new Error(`is nested too deeply: at most ${DEEPEST} brackets may be open at once`);
   try {
     return JSON.parse(text);
