@@ -9,7 +9,7 @@ import {type Checked, parseField} from "../lib/scenario/parse.js";
 import {runsOn, runsOnChoices} from "../lib/scenario/runs-on.js";
 import {platformIdOf} from "../lib/sizing/platform.js";
 import {shortDate} from "../lib/text/dates.js";
-import {formatCount} from "../lib/text/format.js";
+import {formatCount, formatNumber} from "../lib/text/format.js";
 import {choiceControl, type FieldInput, slider, typedBox, typedControl} from "./inputs.js";
 
 /** Fields to set; undefined takes a field back to its default. */
@@ -76,14 +76,14 @@ function labelled(
 /** One box for how the fleet grows, "200" or "+ 20 % a year", and one for the day. What nobody entered is called assumed. */
 function growthInput(set: (changes: Changes) => void): FieldInput {
   const grows = typedBox(
-    fields.to,
+    {...fields.to, label: "Growth"},
     (next) => set({to: undefined, growthPercent: undefined, ...(next as Changes)}),
     readGrowth
   );
   grows.control.ariaLabel = "Clusters later, or growth in per cent a year";
   grows.control.inputMode = "text";
   const by = typedControl("by", (by) => set({by: by as string | undefined}));
-  const [words, hint] = [html`<span class="until"></span>`, html`<small></small>`];
+  const [words, hint] = [html`<span></span>`, html`<small></small>`];
   const show = (scenario: Scenario, input: ScenarioInput) => {
     const {to, growthPercent} = scenario;
     const {start, horizon, mode, per, clustersPercent} = completeGrowth(parseGrowth(location.search).input);
@@ -94,6 +94,7 @@ function growthInput(set: (changes: Changes) => void): FieldInput {
     by.control.placeholder = shortDate(
       addMonths(start === "auto" ? firstOfNextMonth(new Date().toISOString().slice(0, 10)) : start, horizon)
     );
+    grows.control.classList.toggle("rate", to === "none");
     words.textContent = to === "none" ? "until" : "clusters by";
     const isOfPage = /[?&]g\.(?:mode|per|clustersPercent)=/.test(location.search);
     hint.textContent = text ? "" : isOfPage ? "as set on the page Growth" : "assumed: enter clusters or a rate";
@@ -143,7 +144,7 @@ function freeInput(set: (changes: Changes) => void): FieldInput {
     Object.assign(box.control, {ariaLabel: label, id: fieldId({label: `free ${unit}`}), placeholder: "?"});
     return {name, write: box.write, element: labelled("free", box, unit)};
   });
-  const root = html`<span class="dial free"><span>${boxes.map(({element}) => element)}</span><small>free on your hosts</small></span>`;
+  const root = html`<span class="dial free"><span>${boxes.map(({element}) => element)}</span><small>Free on your hosts</small></span>`;
   const show = (scenario: Scenario) => {
     free = scenario.free;
     root.hidden = !isOnOwnHosts(scenario);
@@ -163,9 +164,9 @@ function regionsText({regions}: Scenario): string {
 function shortForm(scenario: Scenario): [string, string] {
   const {clusters, to, by, growthPercent} = scenario;
   const rate = growthPercent === "auto" ? "" : `, ${rateText(growthPercent)}`;
-  const later =
-    to === "none" ? rate : `, ${shownValue("to", scenario)} ${by === "none" ? "later" : `by ${dateText(by)}`}`;
+  const later = to === "none" ? rate : `, ${formatNumber(to)} ${by === "none" ? "later" : `by ${dateText(by)}`}`;
   const free = isOnOwnHosts(scenario) ? shownValue("free", scenario) : "";
-  const where = [runsOn(scenario).name, optionText(fields.platform, platformIdOf(scenario)), regionsText(scenario)];
+  const where = [runsOn(scenario).name, optionText(fields.platform, platformIdOf(scenario))];
+  if (scenario.regions.length > 1) where.push(regionsText(scenario));
   return [formatCount(clusters, "clusters") + later, where.join(", ") + (free && `; ${free} free`)];
 }

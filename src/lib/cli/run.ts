@@ -190,7 +190,8 @@ async function fromFile(
 ): Promise<ScenarioInput> {
   if (file === undefined) return {};
   const {input, readings = []} = await reading(flag + file, () => parseScenarioFile(read(file), catalog));
-  for (const {note, written} of readings) say(`${flag}${file}: ${note}: write ${written} into it for that`);
+  for (const {note, written} of readings)
+    say(`${flag}${file}: ${note}: write ${written} into it for the other reading`);
   return input;
 }
 

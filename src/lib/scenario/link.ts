@@ -118,7 +118,7 @@ export function ofSecond(given: ScenarioInput, catalog: Catalog): OpenedScenario
 /** A price of own servers stays in a scenario whose provider is changed to a cloud: it alone does not mean own hardware. */
 export function withReadings(input: ScenarioInput, older: readonly Reading[] = []): OpenedScenario {
   const own = withOwnBook(input);
-  const note = `This plan has the prices of ${priceBookNames[bookOfScenario(input)]}; its price of your own servers counts only on those`;
+  const note = `This plan has the prices of ${priceBookNames[bookOfScenario(input)]}, though it names a price of your own servers`;
   const atOwnPrices = {input: own, note, take: "Plan with your own servers", written: '"priceBook": "onprem"'};
   const readings = [...(own === input ? [] : [atOwnPrices]), ...older];
   return readings.length ? {input, readings} : {input};
