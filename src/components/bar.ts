@@ -34,7 +34,7 @@ export function barInput(set: (changes: Changes) => void, editRegions: () => voi
   /** Machines that were typed stay as the clusters change. Each cluster has one at least, for as long as there are so many. */
   let [typed, raised]: (number | undefined)[] = [];
   shows.push((_, {machines}) => {
-    if (machines !== raised) [typed, raised] = [machines, undefined];
+    if (!raised || machines !== raised) [typed, raised] = [machines, undefined];
   });
   const setClusters = (next: unknown) => {
     raised = typed && Math.max(typed, Number(next ?? fields.clusters.default));

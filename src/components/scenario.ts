@@ -140,7 +140,7 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
     const kept = Object.entries(next).filter(([, field]) => field !== undefined);
     const known = withoutOverriddenFields(Object.fromEntries(kept) as ScenarioInput);
     const problem = scenarioProblem(known);
-    if (problem?.field === "machines") {
+    if (problem?.field === "machines" && next.machines === value.machines) {
       replace({...next, machines: undefined}, words);
       return;
     }

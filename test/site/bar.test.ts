@@ -61,6 +61,14 @@ test("machines that were typed stay while the clusters move, by sliders that are
   await inAddress(page).toEqual({clusters: "110", machines: "110"}); // each has one at least
   await slider.press("ArrowLeft");
   await inAddress(page).toEqual({clusters: "100", machines: "105"});
+  await enter(page, "Machines", "99");
+  expect(await page.locator(".toast").textContent()).toBe(
+    "Machines must be at least the number of clusters, 100, got 99."
+  );
+  await enter(page, "Machines", "300");
+  await enter(page, "Machines", "");
+  await slider.press("ArrowLeft");
+  await inAddress(page).toEqual({clusters: "95"}); // now they follow
 });
 
 test("what is free is asked where the plan runs on hosts that one has, and hosts stay readable", async () => {

@@ -5,6 +5,7 @@ import {sum} from "d3";
 import {expect, inject, test} from "vitest";
 import {movedPages} from "../../src/components/moved.js";
 import {sitePages} from "../../src/components/site-pages.js";
+import {VERSION} from "../../src/lib/scenario/released.js";
 import {headlineOf, isAbout, narrow, resize, type Visit, visit, wide} from "./browser.js";
 import {keepFewOfAKind} from "./few-of-a-kind.js";
 import {clipped} from "./out-of-sight.js";
@@ -49,7 +50,7 @@ function scriptBytes(requests: Visit["requests"]): number {
 test("addresses of before lead to the page that took them over, with their scenario", async () => {
   const {page} = await visit("pages/bill");
   for (const [old, now] of Object.entries(movedPages)) {
-    await open(page, `${inject("site")}pages/${old}.html?clusters=300&basis=demand`);
+    await open(page, `${inject("site")}pages/${old}.html?clusters=300&basis=demand&v=${VERSION}`);
     const [name, section] = now.split("#");
     await expect.poll(() => page.url()).toContain(`pages/${name}.html?clusters=300&basis=demand#${section}`);
     await expect.poll(() => page.locator(`#${section}`).count()).toBe(1);
