@@ -21,6 +21,8 @@ export interface HostUse {
   readonly capacity: number;
 }
 
+export const filled = ({used, capacity}: HostUse) => used / (capacity || 1e-9);
+
 /** Whether the machines of a plan fit the hosts one has, in the region where they fit worst. */
 export interface OwnHosts {
   readonly region: string;
@@ -85,7 +87,8 @@ export function ownHostsIn(plan: Hosted, catalog: Catalog, added: ReadonlyMap<st
     const {count, uses, ...verdict} = judge(load, added.get(region) ?? 0, hosts, scenario);
     const capacity = (resource: HostResource) => uses.find(({of}) => of === resource)?.capacity;
     const storageGB = capacity("storageGB") ?? null;
-    const short = verdict.fitsWithOneLost ? undefined : greatest(uses, ({used, capacity}) => used / (capacity || 1e-9));
+    const apart = uses.find(({of, used, capacity}) => of === "hosts" && used > capacity);
+    const short = !verdict.fitsWithOneLost && (apart ?? greatest(uses, filled));
     return {
       ...{region, hosts: count, hostsInAll: count, uses, ...verdict},
       free: {vcpu: capacity("vcpu") ?? load.vcpu, memoryGiB: capacity("memoryGiB") ?? load.memoryGiB, storageGB},

@@ -1,7 +1,7 @@
 import {greatest, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import type {Role} from "../catalog/vocabulary.js";
-import {type HostUse, loadIn, ownHostsIn, usesOn} from "../cost/own-hosts.js";
+import {filled, type HostUse, loadIn, ownHostsIn, usesOn} from "../cost/own-hosts.js";
 import {pricingFor} from "../cost/pricing.js";
 import {hostOf} from "../cost/servers.js";
 import {say} from "../model/say.js";
@@ -32,7 +32,6 @@ export interface Gauge {
 }
 
 const units = {nodes: "", hosts: "hosts", vcpu: "vCPU", memoryGiB: "GiB", storageGB: "GB", objectTB: "TB"} as const;
-const filled = ({used, capacity}: HostUse) => used / (capacity || Number.MIN_VALUE);
 
 /** Machines leave gaps on hosts: where they do not fit though no sum is too large, the fullest resource is short. */
 function onHosts(uses: readonly HostUse[], areShort: boolean, region: string, words: Fillings, catalog: Catalog) {

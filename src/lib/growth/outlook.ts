@@ -1,4 +1,4 @@
-import {ascending, least, max, rollups, sum} from "d3-array";
+import {ascending, least, max, rollups, sort, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {hasKnownHosts, type OwnHosts, ownHostsOf} from "../cost/own-hosts.js";
 import {say} from "../model/say.js";
@@ -20,7 +20,8 @@ import {purchaseWords} from "./headline.js";
 import type {GrowthMonth} from "./inventory.js";
 import type {Money} from "./money.js";
 import {dueDate, type GrowthPurchase} from "./purchases.js";
-import {roomAhead, roomOf, type Shortage} from "./room.js";
+import {roomAhead} from "./room.js";
+import {roomOf, type Shortage} from "./room-ends.js";
 
 /** vCPU, GiB of memory and GB of disk. */
 export interface Size {
@@ -166,7 +167,11 @@ interface Task {
 export function actionsOf(ahead: GrowthAhead, catalog: Catalog): Action[] {
   const {today} = ahead.growth;
   const {shortagesIn, supplies} = roomOf(ahead);
-  const shortages = ahead.months.flatMap((_, month) => shortagesIn(month));
+  const isLater = ({kind}: Shortage) => kind !== "quota"; // a full etcd takes no change
+  const shortages = sort(
+    ahead.months.flatMap((_, month) => shortagesIn(month)),
+    isLater
+  );
   const isRunning = ownNodesOf(ahead.growth.scenario).length > 0;
   const ownUntil = supplies.hardware.find(({month, changes}) => month >= 0 && !changes)?.month ?? ahead.months.length;
   const purchases = ahead.purchases.filter(({month}) => !isRunning || month >= ownUntil);

@@ -33,11 +33,11 @@ test("ownHostsOf(plan) says what the hosts lack: a third one for three members o
   };
   // 12 vCPU on 2 × 8 cores that storage and hypervisor leave, but no two of three members on one host
   expect(small({hosts: 2, cores: 16, memoryGiB: 128})).toBe(
-    "The machines do not fit your 2 hosts: there is too little room to keep 3 members of etcd apart. Add 1 host: some 35,000 USD, which are not in the cost."
+    "The machines do not fit your 2 hosts: there is too little room to keep 3 members of etcd apart. Add 1 host: some 14,700 USD."
   );
   const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
   expect(small({hosts: 2, cores: 16, memoryGiB: 128}, {clusters: 24, layout: "regional", regions})).toContain(
-    "Add 3 hosts: some 105,000 USD" // one in each region
+    "Add 3 hosts: some 44,100 USD" // one in each region
   );
   expect(small({hosts: 3, cores: 16, memoryGiB: 128}, {clusters: 24, layout: "regional", regions})).toBe(
     "The machines fit your 3 hosts in each region, 9 in all, even with one host down."

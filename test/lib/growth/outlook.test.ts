@@ -57,8 +57,8 @@ test("actionsOf(ahead) has the day to have management clusters, and hosts with t
   for (const {date, neededBy} of managers) expect(date).toBe(neededBy);
   const ownHosts = {hosts: 3, cores: 32, memoryGiB: 256, usedPercent: 50};
   const growing = actionsOf(growthOf({clusters: 8, provider: "vsphere", ownHosts}, {}, onprem, TODAY), onprem);
-  // the server of data/prices/onprem.csv
-  expect(growing.map(({what}) => what)).toContain("Order 1 host like yours, some 35,000 USD that are not in the total");
+  // the cheapest server as large in data/prices/onprem.csv
+  expect(growing.map(({what}) => what)).toContain("Order 1 more host, for some 14,700 USD");
 });
 
 test("actionsOf(ahead) has the day on which pods move from the control plane to workers, by hand", () => {

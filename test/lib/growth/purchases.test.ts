@@ -250,16 +250,18 @@ test("the first order of servers is the bill's, and what grows is ordered for a 
   expect(second).toMatchObject({month: 1, late: true, lastsTo: 12}); // a month after the start, with three to wait
   expect(later.map(({late}) => late)).not.toContain(true);
   const orders = actionsOf(ahead, onprem).filter(({kind}) => kind === "order");
-  expect(orders.map(({date, late}) => [date === DECEMBER, late])).toEqual([[true, false], ...later.map(() => [false, false])]); // biome-ignore format: pairs
-  expect(orders[0]?.what).toMatch(/^Order 55 servers and hard drives for 21 servers; for growth also \d+ servers/);
+  expect(orders.map(({date, late}) => [date === DECEMBER, late])).toEqual([[true, false], [true, true], ...later.map(() => [false, false])]); // biome-ignore format: pairs
+  expect(orders[0]?.what).toBe("Order 55 servers and hard drives for 21 servers");
+  expect(orders[1]?.why).toContain("delivery takes until 21 March 2027");
 });
 
 test("hosts like one's own are ordered for today first, and for a later need later, by hand", () => {
   const ownHosts = {hosts: 4, cores: 64, memoryGiB: 512};
   const ahead = growthOf({...inThreeRegions, metricsFilter: "all", ownHosts}, {}, onprem, DECEMBER);
-  const [now, next] = actionsOf(ahead, onprem).filter(({what}) => what.includes("like yours"));
+  const [now, next] = actionsOf(ahead, onprem).filter(({what}) => what.includes("more host"));
   // 3,584 GiB in the first region and 2,128 in each other fit 8 and 5 hosts; with one to lose that is 9 + 6 + 6, and 12 are there
-  expect(now?.what).toBe("Order 9 hosts like yours, some 315,000 USD that are not in the total");
+  expect(now?.what).toBe("Order 9 more hosts, for some 299,700 USD"); // 33,300 for the smallest with 512 GiB
+  expect(ahead.money?.atStart).toBe(9 * 33_300);
   expect(next && next.date > DECEMBER).toBe(true);
 });
 

@@ -210,7 +210,7 @@ test("the fleet is above its room exactly where a step says to buy or build; the
       }
       expect(room.rows[0]?.clusters).toBe(room.enough);
     }),
-    {numRuns: tries(300)}
+    {numRuns: tries(300), endOnFailure: true}
   );
   expect(shortages).toBeGreaterThan(tries(300) / 2);
 }, 600_000);
@@ -224,6 +224,6 @@ test("any scenario has an answer, steps and rows of whole numbers, the smallest 
       for (const {used, capacity, later} of rows) expect([used, capacity, later].every(Number.isFinite)).toBe(true);
       expect(rows[0]?.clusters).toBe(enough);
     }),
-    {numRuns: tries(60)}
+    {numRuns: tries(60), endOnFailure: true}
   );
 }, 600_000);

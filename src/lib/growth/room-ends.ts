@@ -1,0 +1,170 @@
+import {ascending, least} from "d3-array";
+import type {Catalog} from "../catalog/tables.js";
+import {once} from "../model/once.js";
+import {say} from "../model/say.js";
+import {lazy} from "../model/value.js";
+import {firstPast} from "../plan/capacity.js";
+import type {Plan} from "../plan/plan.js";
+import {fields, type Scenario} from "../scenario/fields.js";
+import {atClusters} from "../sizing/management.js";
+import {formatNumber, formatQuantity, formatShort} from "../text/format.js";
+import {scenarioAt} from "./fleet.js";
+import {tierOfRole} from "./gauges.js";
+import type {GrowthAhead} from "./growth.js";
+import type {GrowthMonth} from "./inventory.js";
+import {type Supply, type SupplyKind, suppliesOf, supplyKinds} from "./supplies.js";
+
+/** Where what stands ends, and why. */
+export interface RoomEnd {
+  readonly kind: SupplyKind;
+  /** The most clusters that there is room for. */
+  readonly clusters: number;
+  /** The id of the row that runs out. */
+  readonly reason: string;
+  /** "memory runs out". */
+  readonly lack: string;
+  /** What one cluster more takes, where figures tell it: "109 clusters take 280 GiB, and there are 256 GiB." */
+  readonly detail: string;
+}
+
+/** A month in which the fleet has more clusters than there is room for, unless something is done. */
+export interface Shortage extends RoomEnd {
+  readonly month: number;
+  readonly date: string;
+}
+
+export const MOST = fields.clusters.max;
+
+/** Each end is searched for by plans, when somebody asks, and once. */
+export const roomOf = once(searchRoom);
+
+function searchRoom(ahead: GrowthAhead) {
+  const {months, catalog} = ahead;
+  const supplies = suppliesOf(ahead, catalog);
+  const {isShort, lastOf, planOf, likeOf} = searches(ahead, supplies);
+  const standing = (kind: SupplyKind, at: number) => supplies[kind].findLast(({month}) => month <= at) as Supply;
+  const endOf = (kind: SupplyKind, at: number, month: GrowthMonth): RoomEnd => {
+    const [supply, like] = [standing(kind, at), likeOf(month)];
+    const clusters = lastOf(supply, like);
+    const plans = [planOf(like, Math.max(1, clusters)), clusters ? planOf(like, clusters + 1) : month.plan] as const;
+    return {kind, clusters, ...reasonOf(supply, ...plans, catalog)};
+  };
+  /** The least that there is room for among fleets like that of a month, with what stands at some time. */
+  const leastIn = (at: number, month: GrowthMonth) =>
+    supplyKinds.reduce<{kind?: SupplyKind; clusters: number}>(
+      (found, kind) => {
+        const [supply, like] = [standing(kind, at), likeOf(month)];
+        const isFar = kind === "limits" && found.kind && !isShort(supply, like, Math.max(1, found.clusters));
+        const clusters = isFar ? MOST : lastOf(supply, like);
+        return clusters < found.clusters ? {kind, clusters} : found;
+      },
+      {clusters: MOST}
+    );
+  const shortagesIn = once((index: number): Shortage[] => {
+    const [before, month] = [months[index - 1], months[index] as GrowthMonth];
+    const found = supplyKinds.flatMap((kind) => {
+      const supply = standing(kind, index - 1);
+      const isOver = (one: GrowthMonth) => isShort(supply, likeOf(one), one.fleet.clusters);
+      const isNew = supply !== standing(kind, index) || !before || !isOver(before);
+      if (!isNew || !isOver(month)) return [];
+      const end = endOf(kind, index - 1, month);
+      return end.clusters < month.fleet.clusters ? {...end, month: index, date: month.fleet.date} : [];
+    });
+    return found.sort((a, b) => a.clusters - b.clusters);
+  });
+  const start = months[0] as GrowthMonth;
+  const end = lazy(() => {
+    const {kind} = leastIn(-1, start);
+    return kind && endOf(kind, -1, start);
+  });
+  return {
+    supplies,
+    /** Where the room of the start ends; undefined where it is enough for all that can be planned. */
+    end,
+    /** Of a month, the first to run out first. */
+    shortagesIn,
+    /** For how many clusters there is room in a month, once all that is due by then is done; null for all that can be planned. */
+    clustersIn: (index: number) => orNull(leastIn(index, months[index] as GrowthMonth).clusters),
+    /** What stands of a kind before the start, read for so many clusters like those of the start, and where it ends. */
+    atStart: (kind: SupplyKind) => ({
+      gauges: once((clusters: number) => standing(kind, -1).gauges(planOf(likeOf(start), clusters))),
+      last: lastOf(standing(kind, -1), likeOf(start)),
+      reason: () => endOf(kind, -1, start).reason
+    }),
+    like: likeOf(start)
+  };
+}
+
+export const orNull = (clusters: number) => (clusters < MOST ? clusters : null);
+/** Searches among fleets that are alike, which remember what they found. */
+function searches({growth: {scenario}, months, planOf: planFor}: GrowthAhead, supplies: Record<SupplyKind, Supply[]>) {
+  /** Where machines do not follow the clusters, the fleet of each month is like no other. */
+  const likeOf = once(
+    ({fleet}: GrowthMonth): Scenario =>
+      atClusters(scenario, fleet.clusters).machines === fleet.machines ? scenario : scenarioAt(scenario, fleet)
+  );
+  const planOf = (like: Scenario, clusters: number) => planFor(atClusters(like, clusters));
+  const isShort = once((supply: Supply, like: Scenario, clusters: number) => supply.isShort(planOf(like, clusters)));
+  /** Between the months that a supply is enough for and the one in which the next takes its place. */
+  const lastOf = once((supply: Supply, like: Scenario): number => {
+    const [next = months.length] = Object.values(supplies).flatMap(
+      (all) => all[all.indexOf(supply) + 1 || -1]?.month ?? []
+    );
+    const served = months.slice(Math.max(0, supply.month), next + 1).filter((month) => likeOf(month) === like);
+    const known = served.map(({fleet}) => fleet.clusters).sort(ascending);
+    const isOver = (clusters: number) => isShort(supply, like, clusters);
+    const fits = known.findLast((clusters) => !isOver(clusters)) ?? 0;
+    const over = known.find((clusters) => clusters > fits);
+    if (over !== undefined) return firstPast(fits, over, isOver) - 1;
+    // more management clusters may fit again where fewer did not
+    const management = supplies.management.at(-1) as Supply;
+    const full = supplies.management.includes(supply) ? MOST : lastOf(management, like);
+    if (fits < full && full < MOST && isOver(full)) return firstPast(fits, full, isOver) - 1;
+    return lastFitting(isOver, fits, Math.ceil(1.25 * fits), Math.ceil(fits / 2) + 1);
+  });
+  return {likeOf, planOf, isShort, lastOf};
+}
+
+/** The most clusters that fit, from a number that does on: by steps that grow from a guess, and then by halves. */
+export function lastFitting(
+  isOver: (clusters: number) => boolean,
+  known: number,
+  guess: number,
+  first: number
+): number {
+  let [fits, over] = [known, MOST + 1];
+  for (let [at, step] = [Math.min(MOST, Math.max(known + 1, guess)), first]; fits < at && at < over; step *= 4) {
+    if (isOver(at)) [over, at] = [at, at - step];
+    else [fits, at] = [at, Math.min(MOST, at + step)];
+  }
+  return firstPast(fits, over, isOver) - 1;
+}
+
+/** The fullest of what is short with one cluster more than there is room for. */
+function reasonOf(
+  supply: Supply,
+  fitting: Plan,
+  over: Plan,
+  catalog: Catalog
+): Pick<RoomEnd, "reason" | "lack" | "detail"> {
+  const short = supply.gauges(over).filter(({isShort}) => isShort);
+  const gauge = least(short, ({used, capacity}) => (capacity ?? used) / used);
+  if (!gauge) throw new Error(`nothing is short with ${over.scenario.clusters} clusters, for which there is no room`);
+  const {id, kind, words, unit, used, capacity = used} = gauge;
+  const tiers = ({bill}: Plan) => bill.map(({role}) => tierOfRole(role));
+  const own =
+    kind === "hosts" || kind === "machines" ? tiers(over).find((one) => !tiers(fitting).includes(one)) : undefined;
+  const [takes, has] = [used, capacity].map((amount) => formatQuantity(amount, unit, formatAmount));
+  return {
+    reason: id,
+    lack: say(catalog, `room-lack/${kind}`, words),
+    detail: say(catalog, "room-detail", {
+      ...{clusters: over.scenario.clusters, takes, has},
+      own: own && say(catalog, "machines/own", {[own]: true}),
+      isOver: kind !== "limit" && used > capacity && takes !== has,
+      hasGaps: kind === "hosts" && used <= capacity
+    }).trim()
+  };
+}
+
+export const formatAmount = (value: number) => (value < 100 ? formatShort(value) : formatNumber(Math.round(value)));
