@@ -9,7 +9,7 @@ import {catalog} from "./library.js";
 
 /** What a user might type, by the kind of field it is wrong for. */
 const wrong: Readonly<Record<string, readonly unknown[]>> = {
-  number: ["abc", "", "NaN", "-1", "1e9", "Infinity", "1,00,0", "1;2", "0x10", 1e9, -1, Number.NaN, null, true, [], {}],
+  number: ["abc", "", "NaN", "1e9", "Infinity", "1,00,0", "1;2", "0x10", 1e9, Number.NaN, null, true, [], {}],
   whole: ["3.5", 3.5],
   choice: ["", "AUTOMATIC", "none of these", 3, null, [], {}],
   text: ["x".repeat(81), "two\nlines", 3, null, [], {}],
@@ -55,7 +55,8 @@ function wrongFor(key: FieldKey): readonly unknown[] {
   const field = fields[key];
   const whole = field.type === "number" && field.whole ? (wrong.whole ?? []) : [];
   const zero = field.type === "number" && field.min > 0 ? ["0", 0] : [];
-  return [...(wrong[field.type] ?? []), ...whole, ...zero];
+  const below = field.type === "number" ? [Math.min(0, field.min) - 1].flatMap((less) => [String(less), less]) : [];
+  return [...(wrong[field.type] ?? []), ...whole, ...zero, ...below];
 }
 
 test("what does not hold between fields is named, and the rest of a link is kept", async () => {
