@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
+import {scenarioFileSchema} from "../../../src/data/scenario-schema.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {
   formatSaved,
@@ -9,7 +10,6 @@ import {
   parseScenarioFile,
   withSaved
 } from "../../../src/lib/scenario/file.js";
-import {scenarioFileSchema} from "../../../src/lib/scenario/schema.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
+import {scenarioFileSchema} from "../../../src/data/scenario-schema.js";
 import {smallestInputs} from "../../../src/lib/catalog/price-books.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {type FieldKey, fieldKeys, fields} from "../../../src/lib/scenario/fields.js";
 import {parseLink} from "../../../src/lib/scenario/link.js";
 import {checkField, formatAmounts, formatRegions, parseField} from "../../../src/lib/scenario/parse.js";
 import {scenarioProblem, withoutUnusedFields} from "../../../src/lib/scenario/scenario.js";
-import {scenarioFileSchema} from "../../../src/lib/scenario/schema.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {regions} from "../../scenarios.js";
 import {tries} from "../../tries.js";
