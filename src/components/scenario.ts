@@ -96,7 +96,7 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
   const more = html`<button type="button" aria-expanded="false" onclick=${() => open(Boolean(drawer.hidden))}>More</button>`;
   const said = html`<p class="toast" role="status"></p>`;
   const spoken = html`<p class="visually-hidden" role="status"></p>`;
-  const opening = html`<div class="opening" role="alert"></div>`;
+  const opening = html`<div class="link-message" role="alert"></div>`;
   const link = html`<p class="permalink print-only"></p>`;
   const say = (text: string, undoable = false) => said.replaceChildren(text, undoable ? undoButton() : "");
   const end = html`<span class="end">${more}${button("Share", shareLink)}</span>`;

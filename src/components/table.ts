@@ -62,7 +62,7 @@ export function table(
       if (cell.tagName === "TH") cell.setAttribute("scope", tag === "th" ? "col" : "row");
       cell.classList.toggle("numeric", numeric.has(name));
       cell.classList.toggle("none", isEmpty(row[name]));
-      cell.dataset.label = name;
+      cell.dataset.label = name.trim();
       const content = row[name] ?? "";
       cell.append(typeof content === "number" ? formatNumber(content) : content);
       tr.append(cell);

@@ -120,7 +120,9 @@ test("plans that an older version kept in the browser open as they were, and say
   await page.evaluate((kept) => Object.assign(localStorage, kept), {"headroom.last": query, "headroom.saved": saved});
   await open(page, new URL("..", page.url()).href);
   await button(page, "Go on with Fleet").click();
-  expect(await page.locator(".opening").textContent()).toMatch(/has the prices of Azure.*made before 22 December 2026/);
+  expect(await page.locator(".link-message").textContent()).toMatch(
+    /has the prices of Azure.*made before 22 December 2026/
+  );
   await inAddress(page).toHaveProperty("provider", "azure");
   await inAddress(page).not.toHaveProperty("priceBook");
   await button(page, "Plan with your own servers").click();

@@ -28,6 +28,9 @@ for (const {path, question} of sitePages)
       expect.soft(isAbout(title, text.split(" ")[0] ?? ""), `${title} for ${text}`).toBe(true);
       await page.keyboard.press("Escape");
     }
+    await page.emulateMedia({media: "print"});
+    expect.soft(await page.locator("h1").isVisible(), "the answer is on paper").toBe(true);
+    await page.emulateMedia({media: null});
     await resize(page, narrow);
     expect.soft(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(narrow.width);
     expect.soft(await clipped(page), "clipped at 390 px").toEqual([]);

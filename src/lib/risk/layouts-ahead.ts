@@ -71,15 +71,17 @@ function columnOf(option: LayoutOption, ahead: GrowthAhead | undefined, catalog:
   };
 }
 
-/** Servers where they are bought, room where hosts are there, and else machines: at the start, and in all by the day. */
+/** Servers or hosts where they are bought, room where hosts are there, and else machines: at the start, and in all by the day. */
 function buyWords(ahead: GrowthAhead, plan: Plan, catalog: Catalog): string {
   const servers = (until: number) =>
     sum(ahead.purchases, ({month, hosts}) => (month <= until ? sum(hosts, ({added}) => added) : 0));
   const {fleet, plan: last} = lastOf(ahead);
-  const kind = servers(fleet.month) ? "servers" : plan.cost && isOnExistingHosts(plan.cost) ? "room" : "machines";
+  const isBuying = servers(fleet.month) > 0;
+  const [bought, taken] = plan.cost && isOnExistingHosts(plan.cost) ? ["hosts", "room"] : ["servers", "machines"];
+  const kind = isBuying ? bought : taken;
   const of = ({bought, totals}: Plan) =>
     (kind === "room" ? bought?.totals.vcpu : bought?.totals.instances) ?? totals.nodes;
-  const [now, then] = kind === "servers" ? [servers(0), servers(fleet.month)] : [of(plan).plan, of(last).plan];
+  const [now, then] = isBuying ? [servers(0), servers(fleet.month)] : [of(plan).plan, of(last).plan];
   return say(catalog, `layouts-buy/${kind}`, {now, later: then > now && then, date: dateText(fleet.date)});
 }
 

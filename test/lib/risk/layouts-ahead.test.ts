@@ -59,3 +59,9 @@ test("layoutsAhead(input) keeps the present layout where it does not work, and n
   expect(caption).toBe("The others work for the 200 clusters of December 2028.");
   expect(sentence).toMatch(/ With 2 management clusters in 2 regions it would be [\d,]+ USD, .* 50 % .* not 100 %\.$/);
 });
+
+test("layoutsAhead(input) has a host to buy for the layout that does not fit what is free", () => {
+  const {columns} = layoutsAhead({...small, free: {vcpu: 64, memoryGiB: 256}}, "", onprem, today);
+  // NKP asks for 44 vCPU and 176 GiB in each management cluster: one fits, two in one region do not
+  expect(columns.slice(0, 2).map(({buy}) => buy)).toEqual(["44 vCPU of your hosts", "1 more host"]);
+});
