@@ -88,8 +88,8 @@ export interface ServerProcess {
   /** Of the process that runs, or ran last. */
   readonly pid: number;
   readonly stop: () => Promise<void>;
-  /** Starts it again as it was; resolves when it is ready. */
-  readonly start: () => Promise<void>;
+  /** Starts it again as it was, with further arguments behind its own; resolves when it is ready. */
+  readonly start: (further?: readonly string[]) => Promise<void>;
 }
 
 interface Server {
@@ -119,9 +119,9 @@ export async function startServer(
   const server = {
     pid: 0,
     stop: async () => child && stopChild(child),
-    start: async () => {
+    start: async (further: readonly string[] = []) => {
       const output = openSync(log, "a");
-      const started = spawn(command, args, {
+      const started = spawn(command, [...args, ...further], {
         cwd: folder,
         stdio: ["ignore", output, output],
         env: {PATH: process.env.PATH, ...env},
