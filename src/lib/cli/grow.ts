@@ -8,6 +8,7 @@ import {formatGrowth, growthProblem, parseGrowthFile} from "../growth/input.js";
 import type {GrowthMonth} from "../growth/inventory.js";
 import {withIdleCost} from "../growth/limits.js";
 import {milestonesForm, readMilestones} from "../growth/milestones-table.js";
+import {roomAhead} from "../growth/room.js";
 import {isInClass} from "../plan/capacity.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {budgetOf} from "../risk/budget.js";
@@ -17,6 +18,7 @@ import {parametersOf, type Uncertainty} from "../risk/parameters.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {formatLink, withPageParameters} from "../scenario/link.js";
 import {limitUsed} from "../sizing/limits.js";
+import {ownNodesOf} from "../sizing/own-nodes.js";
 import {quotasOver} from "../sizing/quotas.js";
 import {formatList} from "../text/format.js";
 import type {Command, FailOn} from "./arguments.js";
@@ -165,8 +167,7 @@ export async function sayOfNodes(
   {say, today}: Pick<Files, "say" | "today">,
   ahead = isGrowing(planned.scenario) ? growthOf(planned.scenario, {}, catalog, today) : undefined
 ): Promise<void> {
-  if (planned.scenario.ownNodes.controlPlanes === undefined && planned.scenario.ownNodes.workers === undefined) return;
-  const {ownNodesAdvice} = await import("../operations/own-nodes.js");
-  const {sentence} = ownNodesAdvice(planned, catalog, ahead?.months);
-  if (sentence) say(sentence);
+  if (!ownNodesOf(planned.scenario).length) return;
+  const {nodesVerdict} = await import("../operations/own-nodes.js");
+  say(nodesVerdict(planned, catalog, ahead && roomAhead(ahead)).sentence);
 }

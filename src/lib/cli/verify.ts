@@ -50,7 +50,9 @@ export async function runVerify(
   const fio = reading("fio", command.fio, files, (text, name) => readFio(text, several ? name : ""));
   const lists = reading("objects", command.objects, files, readObjectLists, MOST_LIST_BYTES);
   const results = resultsOf({own, fio, answers, lists}, planned, {...measuring, catalog, managementCluster});
-  const judged = own && judgeCluster(own, planned, catalog, {...files.tables(), ...measuring}, files.today);
+  const judged =
+    own &&
+    judgeCluster(own, planned, catalog, {...files.tables(), ...measuring}, files.today, results.measured?.limits);
   const output = formatResults(planned, results, command, measuring, judged);
   if (isUnchecked(results)) return {output, over: "nothing was checked", exitCode: exitCode("nothingChecked")};
   const short = failures(results, measuring);

@@ -148,7 +148,7 @@ function reasonOf(
   catalog: Catalog
 ): Pick<RoomEnd, "reason" | "lack" | "detail"> {
   const short = supply.gauges(over).filter(({isShort}) => isShort);
-  const gauge = least(short, ({used, capacity}) => (capacity ?? used) / used);
+  const gauge = least(short, ({used, capacity}) => (used ? (capacity ?? used) / used : 1));
   if (!gauge) throw new Error(`nothing is short with ${over.scenario.clusters} clusters, for which there is no room`);
   const {id, kind, words, unit, used, capacity = used} = gauge;
   const tiers = ({bill}: Plan) => bill.map(({role}) => tierOfRole(role));

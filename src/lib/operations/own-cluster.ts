@@ -9,35 +9,54 @@ import {defaultOf} from "../config/flags.js";
 import {supportOf, versionsFor} from "../config/versions.js";
 import {rowById} from "../model/rows.js";
 import {say} from "../model/say.js";
-import type {nodesNeeded} from "../plan/capacity.js";
-import type {Plan} from "../plan/plan.js";
+import {lacks} from "../plan/capacity.js";
+import {type Plan, plan as planOf} from "../plan/plan.js";
 import {capiVersions} from "../scenario/fields.js";
+import {limitRowOf} from "../sizing/context.js";
 import {componentOf} from "../sizing/controllers.js";
+import {type Limit, limitUsed} from "../sizing/limits.js";
 import {ownNodesOf} from "../sizing/own-nodes.js";
 import {PLATFORMS} from "../sizing/platform.js";
 import {nodeFigures, type OwnCluster, type OwnManager} from "../verify/cluster.js";
 import type {VerifyTexts} from "../verify/tables.js";
 import {etcdMends} from "./own-etcd.js";
-import {nodesVerdict, quotaWords} from "./own-nodes.js";
+import {nodeChanges, nodesVerdict, quotaWords} from "./own-nodes.js";
 
 /** Something of a running management cluster that has to change, with the setting and the command that change it. */
 export interface Mend {
   readonly problem: string;
   readonly setting: string;
   readonly value: string;
-  /** "" for nodes, which come from wherever the others did. Without comments: not every shell takes them from a person. */
+  /** "" for what no command does, such as nodes, which come from wherever the others did. Without comments: not every shell takes them from a person. */
   readonly command: string;
 }
 
 /** What is said stands beside the queries, and what is needed in the tables of the configuration. */
 type Tables = ConfigTables & VerifyTexts;
 
-const nodeMend = ({needed, what, why}: ReturnType<typeof nodesNeeded>[number]): Mend => ({
+const nodeMend = ({needed, what, why}: ReturnType<typeof nodeChanges>[number]): Mend => ({
   problem: `${what}, ${why}`,
   setting: needed.role,
   value: `${needed.nodes} × ${needed.vcpu} vCPU, ${needed.memoryGiB} GiB`,
   command: ""
 });
+
+/** Limits that are tight as measured, and that neither nodes, flags nor a quota mend: the fullest of each kind. */
+function limitMends(limits: readonly Limit[], catalog: Catalog, texts: Tables): Mend[] {
+  const tight = limits.filter(
+    ({id, status}) => status !== "ok" && id !== "etcd-db" && lacks.every(({limit}) => limit !== id)
+  );
+  return ["clusters", "nothing"].flatMap((mend) => {
+    const limit = tight.find(({id}) => limitRowOf(id, catalog).mend === mend);
+    if (!limit) return [];
+    return {
+      problem: say(texts, `mend/limit/${mend}`, {use: limitUsed(limit)}),
+      setting: limit.id,
+      value: "lower",
+      command: ""
+    };
+  });
+}
 
 /** As Cluster API labels the Deployment of a manager. */
 function providerLabel(component: CapiComponent, {scenario}: Pick<Plan, "scenario">): string {
@@ -193,17 +212,29 @@ export type OwnVerdict = ReturnType<typeof judgeCluster>;
  * follow: nothing has to be done twice, and no step keeps a manager from starting.
  *
  * @param today an ISO date, by which versions have ended or not
+ * @param limits as they were measured there
  */
-export function judgeCluster(own: OwnCluster, plan: Plan, catalog: Catalog, tables: Tables, today: string) {
-  const nodes = ownNodesOf({ownNodes: nodeFigures(own.nodes, catalog)});
-  const {needed, ...verdict} = nodes.length
-    ? nodesVerdict(nodes, plan, catalog)
-    : {enough: null, clusters: null, sentence: quotaWords(plan, catalog) + say(catalog, "nodes/unread"), needed: []};
+export function judgeCluster(
+  own: OwnCluster,
+  plan: Plan,
+  catalog: Catalog,
+  tables: Tables,
+  today: string,
+  limits: readonly Limit[] = []
+) {
+  const ownNodes = nodeFigures(own.nodes, catalog);
+  const onIts =
+    ownNodesOf({ownNodes}).length > 0 &&
+    planOf({...plan.scenario, ownNodes: {...plan.scenario.ownNodes, ...ownNodes}}, catalog);
+  const verdict = onIts
+    ? nodesVerdict(onIts, catalog)
+    : {enough: null, clusters: null, sentence: quotaWords(plan, catalog) + say(catalog, "nodes/unread"), room: []};
   const context = contextOf(own, plan, catalog, tables);
   const mends = [
     ...etcdMends(own, plan, tables),
     ...runningManagers(own.managers, context).flatMap((running) => leaderMends(running, context, tables)),
-    ...needed.map(nodeMend),
+    ...(onIts ? nodeChanges(onIts, limits, catalog).map(nodeMend) : []),
+    ...limitMends(limits, catalog, tables),
     ...versionMends(own, context, tables, today)
   ];
   return {...verdict, mends};

@@ -1,67 +1,72 @@
 import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {dateText} from "../growth/dates.js";
-import type {GrowthAhead} from "../growth/growth.js";
+import {type Room, roomNow} from "../growth/room.js";
 import {ruleRow} from "../model/rows.js";
 import {say} from "../model/say.js";
-import {capacityOfNodes, type HardwareCapacity, nodesNeeded} from "../plan/capacity.js";
+import {lacks, nodesNeeded, nodesWords} from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
-import {limitName} from "../sizing/limits.js";
-import {type OwnNodes, ownNodesOf, rowOf} from "../sizing/own-nodes.js";
+import {fields} from "../scenario/fields.js";
+import {type Limit, limitUsed, tightFrom} from "../sizing/limits.js";
+import {ownNodesOf} from "../sizing/own-nodes.js";
 import {formatPercent} from "../text/format.js";
 
-/** Whether the nodes that a scenario says one has are enough, and until when, and what to do if not. */
-export function ownNodesAdvice(plan: Plan, catalog: Catalog, months?: GrowthAhead["months"]) {
-  const nodes = ownNodesOf(plan.scenario);
-  return nodes.length ? nodesVerdict(nodes, plan, catalog, months) : {sentence: "", needed: []};
+/** What a running etcd uses of a quota that can rise. */
+function ofOwnQuota({limits}: Plan) {
+  const {capacity = 0, withoutFlags: own} = limits.find(({id}) => id === "etcd-db") ?? {};
+  return own && own.capacity < capacity ? own : undefined;
 }
 
 /** What comes before the nodes: an etcd beyond the alarm of a quota that can rise; "" where it has room. */
-export function quotaWords({limits}: Plan, catalog: Catalog): string {
-  const {capacity = 0, withoutFlags: own} = limits.find(({id}) => id === "etcd-db") ?? {};
-  if (own?.status !== "over" || own.capacity >= capacity) return "";
+export function quotaWords(plan: Plan, catalog: Catalog): string {
+  const own = ofOwnQuota(plan);
+  if (own?.status !== "over") return "";
   const share = (own.utilisation * ruleRow(catalog, "quota-alarm").value) / 100;
   return `${say(catalog, "nodes/quota", {share: formatPercent(share)})} `;
 }
 
 /**
- * How many clusters of a plan's kind some nodes carry, in one management cluster.
+ * How many clusters of a plan's kind the nodes of its scenario carry, by the rows of its room. A quota of etcd that can rise
+ * is no matter of the nodes, and is told apart.
  *
- * @param months a fleet that grows: it then says until when they are enough
+ * @param room of a fleet that grows: it then says until when they are enough
  */
-export function nodesVerdict(
-  nodes: readonly OwnNodes[],
-  plan: Plan,
-  catalog: Catalog,
-  months: GrowthAhead["months"] = []
-) {
-  const hardware = {managementClusters: 1, rows: nodes.map(rowOf)};
-  const carried = capacityOfNodes(plan.scenario, hardware, "advice", catalog);
-  const enough = carried.clusters >= plan.scenario.clusters;
-  const until = enough ? months.find(({fleet}) => fleet.clusters > carried.clusters)?.fleet.date : undefined;
-  const needed = enough ? [] : nodesNeeded(nodes, plan, catalog);
-  if (carried.lack?.nodes === "others") needed.reverse(); // what is short first comes first
-  const sentence = quotaWords(plan, catalog) + enoughWords(nodes, carried, plan, until, catalog);
-  return {enough, clusters: carried.clusters, until, needed, sentence};
+export function nodesVerdict(plan: Plan, catalog: Catalog, {rows}: Room = roomNow(plan.scenario, catalog)) {
+  const quota = ofOwnQuota(plan) && rows.find(({id}) => id === "etcd-db");
+  const first = rows.find((row) => row !== quota && row.clusters !== null);
+  const [clusters, wanted] = [first?.clusters ?? fields.clusters.max, plan.scenario.clusters];
+  const enough = clusters >= wanted;
+  const until = (enough && first?.runsOut) || undefined;
+  const nodes = sum(ownNodesOf(plan.scenario), (size) => size.nodes);
+  const before = quota?.clusters ?? clusters;
+  const sentence = say(catalog, `nodes/${enough ? "enough" : "short"}`, {
+    ...{nodes, clusters, wanted, until: until && dateText(until), first: first?.name, isSeveral: nodes > 1},
+    quota: before >= wanted && before < clusters && before
+  });
+  return {enough, clusters, until, sentence: quotaWords(plan, catalog) + sentence, room: rows};
 }
 
-function enoughWords(
-  own: readonly OwnNodes[],
-  {clusters, lack, stoppedBy}: HardwareCapacity,
-  {scenario}: Plan,
-  until: string | undefined,
-  catalog: Catalog
-): string {
-  const told = {
-    nodes: sum(own, (size) => size.nodes),
-    clusters,
-    wanted: scenario.clusters,
-    until: until && dateText(until),
-    isOthers: lack?.nodes === "others",
-    isCpu: lack?.of === "vcpu",
-    limit: stoppedBy && limitName(stoppedBy)
-  };
-  const answer = say(catalog, `nodes/${clusters < scenario.clusters ? "short" : "enough"}`, told);
-  const first = lack ? "lack" : stoppedBy && "limit";
-  return first ? `${answer} ${say(catalog, `nodes/${first}`, told)}` : answer;
+/**
+ * The nodes that carry a plan's fleet, and on which no limit that was measured is tight: further workers, or a control plane
+ * that grows by halves of what it has.
+ */
+export function nodeChanges(plan: Plan, limits: readonly Limit[], catalog: Catalog) {
+  const nodes = ownNodesOf(plan.scenario);
+  const changes = new Map(
+    nodesNeeded(nodes, plan, catalog).map(({needed, why, own}) => [own.role, {own, needed, why}])
+  );
+  for (const {nodes: where, of, limit: id} of lacks) {
+    const limit = limits.find((one) => one.id === id && one.status !== "ok");
+    const own = nodes.find(({role}) => (role === "worker") === (where === "others"));
+    if (!limit || !own) continue;
+    const times = limit.utilisation / tightFrom(plan.scenario, catalog);
+    const [key, least] =
+      own.role === "worker"
+        ? (["nodes", Math.floor(Math.max(1, own.nodes - 1) * times) + 2] as const)
+        : ([of, Math.ceil((own[of] * (Math.floor(2 * times) + 1)) / 2)] as const);
+    const needed = changes.get(own.role)?.needed ?? own;
+    const why = say(catalog, "nodes/tight", {use: limitUsed(limit)});
+    if (least > needed[key]) changes.set(own.role, {own, needed: {...needed, [key]: least}, why});
+  }
+  return Array.from(changes.values(), ({own, needed, why}) => ({needed, what: nodesWords(own, needed, catalog), why}));
 }

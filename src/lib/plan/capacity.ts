@@ -1,4 +1,4 @@
-import {bisector, maxIndex, range, sum} from "d3-array";
+import {maxIndex, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import type {SizedRow} from "../model/bill.js";
@@ -6,7 +6,7 @@ import {once} from "../model/once.js";
 import {ruleRow} from "../model/rows.js";
 import {say} from "../model/say.js";
 import {inNumbers, type Numbers} from "../model/value.js";
-import {fields, type Scenario} from "../scenario/fields.js";
+import type {Scenario} from "../scenario/fields.js";
 import {contextOf, type Part} from "../sizing/context.js";
 import {demandOf} from "../sizing/demand.js";
 import {tierOf} from "../sizing/guide.js";
@@ -17,13 +17,6 @@ import {atClusters, type Management, manage, partsOf} from "../sizing/management
 import {type OwnNodes, rowOf} from "../sizing/own-nodes.js";
 import {hardwareOf, type Plan, type PlannedHardware, plan} from "./plan.js";
 
-/** How many clusters fit, and what stops the next one; without a limit there is no end within what can be planned. */
-interface Capacity {
-  readonly clusters: number;
-  readonly machines: number;
-  readonly stoppedBy?: Limit;
-}
-
 /** Whether a limit counts for a class: each class includes the ones before it, as with --fail-on. */
 export function isInClass(limit: Pick<Limit, "class">, upTo: LimitClass): boolean {
   return limitClasses.indexOf(limit.class) <= limitClasses.indexOf(upTo);
@@ -32,17 +25,6 @@ export function isInClass(limit: Pick<Limit, "class">, upTo: LimitClass): boolea
 interface Hardware {
   readonly managementClusters: number;
   readonly rows: readonly Numbers<SizedRow>[];
-}
-
-export function capacityOfHardware(
-  scenario: Scenario,
-  hardware: Hardware,
-  upTo: LimitClass,
-  catalog: Catalog
-): Capacity {
-  return search(scenario, (clusters) =>
-    limitsOnHardware(scenario, hardware, clusters, catalog).filter((limit) => isInClass(limit, upTo))
-  );
 }
 
 export function limitsOnHardware(
@@ -96,16 +78,6 @@ export function firstPast(low: number, high: number, isPast: (clusters: number) 
   return past;
 }
 
-function search(scenario: Scenario, limitsFor: (clusters: number) => readonly Limit[]): Capacity {
-  const overAt = (clusters: number) => limitsFor(clusters).find(({utilisation}) => utilisation > 1);
-  const machinesAt = (clusters: number) => (clusters ? atClusters(scenario, clusters).machines : 0);
-  const most = fields.clusters.max;
-  if (!overAt(most)) return {clusters: most, machines: machinesAt(most)};
-  const over = firstPast(0, most, (clusters) => overAt(clusters) !== undefined);
-  const stoppedBy = overAt(over);
-  return {clusters: over - 1, machines: machinesAt(over - 1), ...(stoppedBy && {stoppedBy})};
-}
-
 interface Shortage {
   readonly nodes: "control plane" | "others";
   readonly of: "vcpu" | "memoryGiB";
@@ -113,35 +85,8 @@ interface Shortage {
   readonly limit: string;
 }
 
-export interface HardwareCapacity extends Capacity {
-  readonly lack?: Shortage;
-}
-
-/**
- * The most clusters at the scenario's machines per cluster that some hardware is enough for: no limit that counts for a
- * class is over, and what the demand asks of the nodes is there. Limits alone know nothing of Prometheus' memory, nor of
- * control planes that run as pods. It makes a dozen plans, so ask for it at rest.
- */
-export function capacityOfNodes(
-  scenario: Scenario,
-  hardware: Hardware,
-  upTo: LimitClass,
-  catalog: Catalog
-): HardwareCapacity {
-  const within = capacityOfHardware(scenario, hardware, upTo, catalog);
-  const asked = lacks.map((lack) => ({lack, at: amountAsked(scenario, hardware, lack, catalog)}));
-  const lackAt = (clusters: number) =>
-    asked.find(({lack, at}) => at(clusters) > Math.max(total(hardware.rows, lack), at(1)))?.lack; // no plan has less
-  const lackOfLimit = lacks.find(({limit}) => limit === within.stoppedBy?.id);
-  if (!lackAt(within.clusters)) return {...within, ...(lackOfLimit && {lack: lackOfLimit})};
-  const over = bisector((clusters: number) => (lackAt(clusters) ? 1 : 0)).left(range(within.clusters + 1), 1);
-  const [fits, lack] = [over - 1, lackAt(over)];
-  const machines = fits ? atClusters(scenario, fits).machines : 0;
-  return {clusters: fits, machines, ...(lack && {lack})};
-}
-
 /** The vCPU or memory that the demand of so many clusters asks of the largest management cluster, in workers as one has them. */
-export function amountAsked(scenario: Scenario, {managementClusters, rows}: Hardware, lack: Shortage, tables: Catalog) {
+function amountAsked(scenario: Scenario, {managementClusters, rows}: Hardware, lack: Shortage, tables: Catalog) {
   const catalog = asOneHas(lack.of, rows.find(({role}) => role === "platform")?.[lack.of].plan, tables);
   return (clusters: number): number => {
     const {bill, ladder} = plan({...atClusters(scenario, clusters), basis: "demand", managementClusters}, catalog);
@@ -173,12 +118,15 @@ export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalo
     if (count <= own.nodes) return [];
     const [vcpu = 0, memoryGiB = 0] = sizes.map(({size}) => size);
     const needed = {...own, ...(isWorker ? {nodes: count} : {vcpu, memoryGiB})};
-    const from = `${own.vcpu} vCPU and ${own.memoryGiB} GiB`;
-    const told = {...needed, from, more: needed.nodes - own.nodes, isMore: own.nodes > 0};
-    const [what, why] = [say(catalog, `nodes/${own.role}`, told), say(catalog, "reason/start", {clusters})];
+    const [what, why] = [nodesWords(own, needed, catalog), say(catalog, "reason/start", {clusters})];
     const of = lacking[maxIndex(sizes, ({count}) => count)]?.of;
     return [{own, needed, of, what, why}];
   });
+}
+
+export function nodesWords(own: OwnNodes, needed: OwnNodes, catalog: Catalog): string {
+  const from = `${own.vcpu} vCPU and ${own.memoryGiB} GiB`;
+  return say(catalog, `nodes/${own.role}`, {...needed, from, more: needed.nodes - own.nodes, isMore: own.nodes > 0});
 }
 
 const usualWorker = {vcpu: "worker-vcpu", memoryGiB: "worker-memory"} as const;

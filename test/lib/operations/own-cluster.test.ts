@@ -6,6 +6,7 @@ import {judgeCluster} from "../../../src/lib/operations/own-cluster.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {capiVersions} from "../../../src/lib/scenario/fields.js";
 import {readCluster, scenarioOf} from "../../../src/lib/verify/cluster.js";
+import {resultsOf} from "../../../src/lib/verify/measurements.js";
 import {catalog, library, verify} from "../../library.js";
 import {lines, written} from "../../own-cluster.js";
 
@@ -15,7 +16,9 @@ const tables = {...loadConfigTables(readData, library), ...verify()};
 function judged(...changes: readonly (readonly [from: string | RegExp, to: string])[]) {
   const text = changes.reduce((all, [from, to]) => all.replace(from, to), written(lines));
   const own = readCluster(text);
-  return judgeCluster(own, plan(scenarioOf(own, verify().queries, catalog), catalog), catalog, tables, "2026-12-22");
+  const planned = plan(scenarioOf(own, verify().queries, catalog), catalog);
+  const {limits} = resultsOf({own}, planned, {...verify(), catalog}).measured ?? {};
+  return judgeCluster(own, planned, catalog, tables, "2026-12-22", limits);
 }
 
 test("judgeCluster(own, plan) says whether the nodes are enough, and first how to give etcd room", () => {
@@ -93,4 +96,10 @@ test("judgeCluster(own, plan) sets no flags of versions that the catalogue does 
       .mends.map(({setting}) => setting)
       .join()
   ).not.toContain("qps");
+});
+
+test("judgeCluster(own, plan, limits) has a step for custom resources of others that fill the cluster", () => {
+  const {mends} = judged(["unread use", "objects other 66000"]); // with 6,340 of Cluster API: 90 % of 80,000
+  expect(mends.map(({problem}) => problem)).toContainEqual(expect.stringMatching(/^Plan another management cluster/));
+  expect(judged().mends.map(({problem}) => problem)).not.toContainEqual(expect.stringMatching(/^Plan another/));
 });

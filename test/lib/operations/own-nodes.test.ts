@@ -1,11 +1,14 @@
 import {expect, test} from "vitest";
 import {growthOf} from "../../../src/lib/growth/growth.js";
-import {nodesVerdict, ownNodesAdvice} from "../../../src/lib/operations/own-nodes.js";
+import {roomAhead, roomNow} from "../../../src/lib/growth/room.js";
+import {nodeChanges, nodesVerdict} from "../../../src/lib/operations/own-nodes.js";
 import {nodesNeeded} from "../../../src/lib/plan/capacity.js";
-import {plan} from "../../../src/lib/plan/plan.js";
+import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {overviewOf} from "../../../src/lib/risk/overview.js";
+import {atClusters} from "../../../src/lib/sizing/management.js";
 import {type OwnNodes, ownNodesOf} from "../../../src/lib/sizing/own-nodes.js";
 import {nodeFigures, readCluster, scenarioOf} from "../../../src/lib/verify/cluster.js";
+import {resultsOf} from "../../../src/lib/verify/measurements.js";
 import {catalog, verify} from "../../library.js";
 import {lines, written} from "../../own-cluster.js";
 
@@ -14,6 +17,10 @@ const nodesOf = (workers: number, workerGiB: number, controlPlaneVcpu = 4) =>
   ownNodesOf({
     ownNodes: {controlPlanes: 3, controlPlaneVcpu, controlPlaneGiB: 16, workers, workerVcpu: 8, workerGiB}
   });
+
+const on = (nodes: readonly OwnNodes[], {scenario}: Plan) =>
+  plan({...scenario, ownNodes: {...scenario.ownNodes, ...nodeFigures(nodes, catalog)}}, catalog);
+const verdictOn = (nodes: readonly OwnNodes[], planned: Plan) => nodesVerdict(on(nodes, planned), catalog);
 
 test("nodeFigures(nodes) takes machines for the size that they are sold as", () => {
   const sold = (memoryGiB: number) =>
@@ -24,7 +31,7 @@ test("nodeFigures(nodes) takes machines for the size that they are sold as", () 
 });
 
 test.each([10, 60, 85, 140])(
-  "nodesVerdict(nodes, plan) finds the nodes that a plan of %i clusters asks for enough",
+  "nodesVerdict(plan) finds the nodes that a plan of %i clusters asks for enough",
   (clusters) => {
     const planned = fleet(clusters);
     const nodes = planned.bill.map(
@@ -34,13 +41,13 @@ test.each([10, 60, 85, 140])(
       })
     );
     expect(nodes).toHaveLength(2);
-    expect(nodesVerdict(nodes, planned, catalog).enough).toBe(true);
+    expect(verdictOn(nodes, planned).enough).toBe(true);
   }
 );
 
-test("nodesVerdict(nodes, plan) follows the size of the workers without a cliff", () => {
+test("nodesVerdict(plan) follows the size of the workers without a cliff", () => {
   const planned = fleet(85);
-  const carried = [20, 24, 28, 30, 31, 32, 36].map((gib) => nodesVerdict(nodesOf(3, gib), planned, catalog).clusters);
+  const carried = [20, 24, 28, 30, 31, 32, 36].map((gib) => verdictOn(nodesOf(3, gib), planned).clusters);
   for (const [index, clusters] of carried.entries()) expect(clusters).toBeGreaterThanOrEqual(carried[index - 1] ?? 0);
   expect(carried[4]).toBeGreaterThan(0.9 * (carried[5] ?? 0)); // 31 GiB are 3 % less than 32
 });
@@ -53,8 +60,8 @@ test.each([0, 3])(
     const needed = nodesNeeded(own, planned, catalog);
     expect(needed.map(({needed: {role}}) => role)).toEqual(["control-plane", "worker"]);
     const changed = needed.map((one) => one.needed);
-    expect(nodesVerdict(own, planned, catalog).enough).toBe(false);
-    expect(nodesVerdict(changed, planned, catalog).enough).toBe(true);
+    expect(verdictOn(own, planned).enough).toBe(false);
+    expect(verdictOn(changed, planned).enough).toBe(true);
     expect(nodesNeeded(changed, planned, catalog)).toEqual([]);
   }
 );
@@ -62,22 +69,22 @@ test.each([0, 3])(
 const measuredAs = (line: string, by: string) =>
   plan(scenarioOf(readCluster(written(lines).replace(line, by)), verify().queries, catalog), catalog);
 
-test("ownNodesAdvice(plan) says first that etcd's quota is nearly full", () => {
-  const {sentence} = ownNodesAdvice(measuredAs("database 1.5e+09", "database 2.0e+09"), catalog);
+test("nodesVerdict(plan) says first that etcd's quota is nearly full", () => {
+  const {sentence} = nodesVerdict(measuredAs("database 1.5e+09", "database 2.0e+09"), catalog);
   expect(sentence).toMatch(/^etcd takes 93 % of its quota: raise it now[.] Your 7 nodes are big enough/); // 2.0 / 2.147
-  expect(ownNodesAdvice(measuredAs("", ""), catalog).sentence).toMatch(/^Your 7 nodes/); // 70 %
+  expect(nodesVerdict(measuredAs("", ""), catalog).sentence).toMatch(/^Your 7 nodes/); // 70 %
 });
 
-test("ownNodesAdvice(plan) enlarges a control plane that is too small", () => {
+test("nodeChanges(plan) enlarges a control plane that is too small", () => {
   const planned = measuredAs("control-plane 4 16384256Ki", "control-plane 2 4148044Ki");
-  const {needed, sentence} = ownNodesAdvice(planned, catalog);
-  expect(sentence).toMatch(/The control plane is short of memory first[.]$/); // 4 GB for the API server alone
+  const [needed, {sentence}] = [nodeChanges(planned, [], catalog), nodesVerdict(planned, catalog)];
+  expect(sentence).toMatch(/first: Memory of the control plane[.]$/); // 4 GB for the API server alone
   // the smallest nodes of data/rules.csv: 60 % of 16 GiB hold the API server, and 70 % of two times 4 vCPU its 3 cores
   expect(needed.map(({what}) => what)).toEqual([
     "Enlarge the control-plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
   ]);
   const changed = [...needed.map((one) => one.needed), ...ownNodesOf(planned.scenario).slice(1)];
-  expect(nodesVerdict(changed, planned, catalog).enough).toBe(true);
+  expect(verdictOn(changed, planned).enough).toBe(true);
 });
 
 test("overviewOf(input) begins with what a running cluster needs at once", () => {
@@ -89,4 +96,40 @@ test("overviewOf(input) begins with what a running cluster needs at once", () =>
     "2027-01-01: Raise the quota of etcd",
     "2027-01-01: Enlarge the control-plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
   ]);
+});
+
+test("nodesVerdict(plan) has the figure of the room, and names a quota that ends before the nodes do", () => {
+  const planned = measuredAs("", ""); // 1.5 GB are 70 % of the quota
+  const {clusters, sentence} = nodesVerdict(planned, catalog);
+  const [quota, first] = roomNow(planned.scenario, catalog).rows;
+  expect([quota?.id, first?.clusters]).toEqual(["etcd-db", clusters]);
+  const databaseAt = (count: number) =>
+    plan(atClusters(planned.scenario, count), catalog).demand.managementClusters[0]?.etcdDbMB.likely;
+  expect(databaseAt(Number(quota?.clusters))).toBeLessThanOrEqual((0.75 * 2 ** 31) / 1e6);
+  expect(databaseAt(Number(quota?.clusters) + 1)).toBeGreaterThan((0.75 * 2 ** 31) / 1e6);
+  expect(sentence).toContain(`with one lost, they carry up to ${clusters} clusters`);
+  expect(sentence).toContain(`The quota of etcd is enough for ${quota?.clusters} only.`);
+  const ahead = growthOf({...planned.scenario, to: 4 * clusters, by: "2028-12"}, {}, catalog, "2026-12-22");
+  const until = ahead.months.find(({fleet}) => fleet.clusters > clusters)?.fleet.date;
+  expect(nodesVerdict(planned, catalog, roomAhead(ahead))).toMatchObject({enough: true, until});
+});
+
+test.each([
+  ["4e9 5", "8.2e9 5", "api-memory", "Enlarge the control-plane nodes from 4 vCPU and 16 GiB to 4 vCPU and 24 GiB"],
+  ["5020", "5032", "api-cpu", "Enlarge the control-plane nodes from 4 vCPU and 16 GiB to 6 vCPU and 16 GiB"]
+])("nodeChanges(plan, limits) leaves no limit tight, with %s as %s", (from, to, id, what) => {
+  const own = readCluster(written(lines).replaceAll(from, to));
+  const planned = plan(scenarioOf(own, verify().queries, catalog), catalog);
+  const limitsOn = (on: Plan) => resultsOf({own}, on, {...verify(), catalog}).measured?.limits ?? [];
+  const statusOn = (on: Plan) => limitsOn(on).find((limit) => limit.id === id)?.status;
+  const changes = nodeChanges(planned, limitsOn(planned), catalog);
+  expect([statusOn(planned), changes.map((change) => change.what)]).toEqual(["tight", [what]]);
+  expect(
+    statusOn(
+      on(
+        changes.map(({needed}) => needed),
+        planned
+      )
+    )
+  ).toBe("ok");
 });

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {limitClasses} from "../../../src/lib/catalog/vocabulary.js";
-import {capacityOfHardware, isInClass, limitsOnHardware} from "../../../src/lib/plan/capacity.js";
+import {limitsOnHardware} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
-import {fleet, scenario} from "../../scenarios.js";
+import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
 const planOf = (input: ScenarioInput) => plan(input, catalog);
@@ -103,26 +103,6 @@ test("limits of any scenario are sorted, and their status follows the utilisatio
   );
 });
 
-test("inverse mode finds the last fleet that fits: one cluster more is over", () => {
-  fc.assert(
-    fc.property(
-      fleet,
-      fc.integer({min: 1, max: 40}),
-      fc.constantFrom(...limitClasses),
-      (input, managementClusters, upTo) => {
-        const {scenario: base, bill} = planOf({...input, layout: "single"});
-        const hardware = {managementClusters, rows: bill};
-        const {clusters, stoppedBy} = capacityOfHardware(base, hardware, upTo, catalog);
-        const overAt = (count: number) =>
-          limitsOnHardware(base, hardware, count, catalog).filter((row) => isInClass(row, upTo) && row.utilisation > 1);
-        if (clusters > 0) expect(overAt(clusters)).toEqual([]);
-        if (stoppedBy) expect(overAt(clusters + 1).map(({id}) => id)).toContain(stoppedBy.id);
-      }
-    ),
-    {numRuns: tries(60)}
-  );
-});
-
 test("given hardware is judged as it is, by demand too: less memory or fewer cores carry fewer clusters", () => {
   const {scenario: base, bill} = planOf({clusters: 300, basis: "demand", provider: "metal3"});
   const carried = (size: "vcpu" | "memoryGiB", role: string, share: number) => {
@@ -130,9 +110,9 @@ test("given hardware is judged as it is, by demand too: less memory or fewer cor
       const most = share * row[size].plan;
       return row.role === role ? {...row, [size]: {low: most, plan: most, high: most}} : row;
     });
-    return capacityOfHardware(base, {managementClusters: 1, rows}, "hard", catalog).clusters;
+    return limitsOnHardware(base, {managementClusters: 1, rows}, 300, catalog).every(({status}) => status !== "over");
   };
-  expect(carried("memoryGiB", "control-plane", 1)).toBeGreaterThanOrEqual(300);
-  expect(carried("memoryGiB", "control-plane", 0.5)).toBeLessThan(300);
-  expect(carried("vcpu", "platform", 0.2)).toBeLessThan(300);
+  expect(carried("memoryGiB", "control-plane", 1)).toBe(true);
+  expect(carried("memoryGiB", "control-plane", 0.5)).toBe(false);
+  expect(carried("vcpu", "platform", 0.2)).toBe(false);
 });
