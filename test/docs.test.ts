@@ -2,9 +2,10 @@ import {existsSync, readdirSync, readFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {expect, test} from "vitest";
 import {helpText} from "../src/lib/cli/help.js";
+import {readFormula, workOut} from "../src/lib/model/arithmetic.js";
 import {explain} from "../src/lib/plan/explain.js";
 import {plan} from "../src/lib/plan/plan.js";
-import {catalog} from "./library.js";
+import {catalog, pricedCatalog} from "./library.js";
 
 const documents = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "data/README.md", ...markdownIn("docs")];
 
@@ -22,6 +23,19 @@ test("README names the vCPU that the plan and the guide have", () => {
   const [clusters = 0, machines = 0, vcpu, guide] = said.slice(1).map((digits) => Number(digits.replace(",", "")));
   const {bases} = plan({clusters, machines}, catalog);
   expect([bases.demand.vcpu.plan, bases.guide.vcpu.plan]).toEqual([vcpu, guide]);
+});
+
+test("model.md has the figures of its plan, and its arithmetic leads to them", async () => {
+  const priced = await pricedCatalog("aws");
+  const planned = plan({clusters: 300, machines: 6_000, priceBook: "aws"}, priced);
+  const text = readFileSync("docs/model.md", "utf8");
+  const rows = [...text.matchAll(/^\| [^|]+ \|([^|]*)\| ([\d,]+(?:\.(\d+))?)[ \w]* \| `(.+)` \|$/gm)];
+  expect(rows).toHaveLength(text.match(/` \|$/gm)?.length ?? Number.NaN);
+  for (const [, arithmetic = "", said = "", decimals = "", path = ""] of rows) {
+    const {value} = explain(planned, priced, path);
+    expect(said.replaceAll(",", ""), path).toBe(value.toFixed(decimals.length));
+    if (arithmetic.trim()) expect(workOut(readFormula(arithmetic.trim(), 0), []) / value, path).toBeCloseTo(1, 2);
+  }
 });
 
 test("architecture.md names only places that are there", () => {
