@@ -8,7 +8,7 @@ import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
 import {parseLink} from "../../src/lib/scenario/link.js";
 import {limitRowOf} from "../../src/lib/sizing/context.js";
 import {type Demand, etcdMemory, memoryForSeries, samplesGB} from "../../src/lib/sizing/demand.js";
-import {formatCount, formatNumber, formatSpan} from "../../src/lib/text/format.js";
+import {formatCount, formatNumber} from "../../src/lib/text/format.js";
 import {constant, controllerOf, demandIn, known, type Measured, predict} from "./measured.js";
 import type {FieldReport, Reference} from "./tables.js";
 
@@ -105,7 +105,7 @@ export function prometheusHosts(catalog: Catalog, {prometheusHosts: rows}: Refer
     disk: ({days, writtenGB, samplesPerSecond}) => [
       writtenGB,
       predict(samplesGB, samplesPerSecond, 1, days, constant("bytes-per-sample", catalog)),
-      {fillings: {days, bytes: formatSpan(least, most)}}
+      {fillings: {days, bytes: [...new Set([least, most].map((bytes) => formatNumber(bytes)))].join(" to ")}}
     ]
   });
 }

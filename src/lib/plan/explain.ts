@@ -27,9 +27,7 @@ import {type Plan, type PlanValues, plan, planWith} from "./plan.js";
  * @throws Error that names the part of the path that leads nowhere.
  */
 export function explain(planned: Plan, catalog: Catalog, path: string): Explanation {
-  const {explained, find} = explainedOf(planned, catalog);
-  const found = find(path);
-  if (isExplanation(found)) return found;
+  const explained = explainedOf(planned, catalog);
   const {scenario, bill} = planned;
   const keys = path.split(".");
   if (keys[0] === "costInterval")
@@ -67,10 +65,9 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
   return numberAt(walk(explained, keys, path), path);
 }
 
-const explainedOf = once(({scenario}: Plan, catalog: Catalog) => {
-  const explained: PlanValues = explaining(() => planWith(scenario, catalog));
-  return {explained, find: finder(explained)};
-});
+const explainedOf = once(
+  ({scenario}: Plan, catalog: Catalog): PlanValues => explaining(() => planWith(scenario, catalog))
+);
 
 function explainSum(
   list: readonly {readonly id: string}[],
@@ -180,29 +177,6 @@ export function walk(from: unknown, keys: readonly string[], path: string): unkn
     at += taken;
   }
   return value;
-}
-
-/**
- * Finds numbers by paths whose every part is a key, remembering what stands on the way: whoever asks for one number of a
- * line asks for its others. Undefined where `walk` has to look closer.
- */
-function finder(from: unknown): (path: string) => unknown {
-  const found = new Map<string, unknown>();
-  let last = {path: "", value: from};
-
-  const above = (path: string): unknown => {
-    if (path === last.path) return last.value;
-    const value = found.get(path) ?? find(path);
-    found.set(path, value);
-    last = {path, value};
-    return value;
-  };
-
-  const find = (path: string): unknown => {
-    const dot = path.lastIndexOf(".");
-    return step(dot < 0 ? from : above(path.slice(0, dot)), path.slice(dot + 1));
-  };
-  return find;
 }
 
 /** What the next key leads to, and how many parts of the path it is: names such as m6i.4xlarge have dots in them. */

@@ -6,6 +6,7 @@ import {type LimitClass, limitClasses, tierIds} from "../catalog/vocabulary.js";
 import {monthlyCost} from "../cost/cost.js";
 import {pricingFor} from "../cost/pricing.js";
 import type {Rule} from "../model/formula.js";
+import {once} from "../model/once.js";
 import {type Column, type Holding, inWay, plainly, type Way} from "../model/value.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario, defaultMachines} from "../scenario/scenario.js";
@@ -198,17 +199,12 @@ export function sampleOf(parameters: readonly Parameter[], count: number, seed: 
   };
 }
 
-const MOST_REMEMBERED = 200;
-const remembered = new Map<string, ReturnType<typeof drawn>>();
-
 /** What a slider moves changes few of the draws: they are kept from one sample to the next. */
-function drawingOf(parameter: Parameter, seed: number, count: number) {
-  const key = [count, seed, parameter.id, parameter.spread.kind, ...pointsOf(parameter.spread)].join("/");
-  const known = remembered.get(key) ?? drawn(parameter, strataOf(parameter.id, seed, count));
-  if (remembered.size >= MOST_REMEMBERED) remembered.clear();
-  remembered.set(key, known);
-  return known;
-}
+const drawingOf = once(
+  (parameter: Parameter, seed: number, count: number) => drawn(parameter, strataOf(parameter.id, seed, count)),
+  ({id, spread}, seed, count) => [[count, seed, id, spread.kind, ...pointsOf(spread)].join("/")],
+  200
+);
 
 function drawn(parameter: Parameter, {ranks, shares}: ReturnType<typeof strataOf>) {
   const quantiles = withinBounds(quantilesBy(parameter)(parameter.spread, shares), parameter);

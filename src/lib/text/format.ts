@@ -114,10 +114,6 @@ function isAmount(unit: string): boolean {
   return ["USD", "USD/month", "USD/year"].includes(unit);
 }
 
-export function formatSpan(low: number, high: number): string {
-  return low === high ? formatNumber(low) : `${formatNumber(low)} to ${formatNumber(high)}`;
-}
-
 /** "37 min", "2.5 h", "12 h", "3.1 days". */
 export function formatDuration(minutes: number): string {
   if (minutes < 1) return "less than 1 min";
