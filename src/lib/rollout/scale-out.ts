@@ -123,5 +123,5 @@ const partOfCurve = (part: "a" | "b"): Rule => ({
     closestCurve(terms.flatMap((n, index): Point[] => (index % 2 ? [] : [[n, terms[index + 1] ?? 0]])))[part]
 });
 
-export const linearPart = partOfCurve("a");
-export const quadraticPart = partOfCurve("b");
+export const linearPart: Rule = partOfCurve("a");
+export const quadraticPart: Rule = partOfCurve("b");
