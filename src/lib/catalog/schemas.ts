@@ -46,7 +46,7 @@ export const tierRow = sourcedRow({
 /** A row of the guide's hardware tables: sizes are for one node, or for one instance where there are no nodes. */
 export const billRow = sourcedRow({
   table: oneOf(billTables),
-  role: oneOf([...roles, "management-cluster"]),
+  role: oneOf(["management-cluster", ...roles]),
   component: text,
   hostsEtcd: yesNo,
   per: oneOf(["management-cluster", "fleet", "hub", "region"]),
@@ -211,30 +211,8 @@ export const checkRow = sourcedRow({
 
 export type BatchRow = z.infer<typeof batchRow>;
 
-const practiceTopics = [
-  "api",
-  "priority",
-  "etcd",
-  "scheduler",
-  "nodes",
-  "density",
-  "dns",
-  "policies",
-  "services",
-  "volumes",
-  "hpa",
-  "vpa",
-  "vpa-modes",
-  "federation",
-  "metrics",
-  "alerts",
-  "tracing",
-  "cost",
-  "tenancy"
-] as const;
-
 export const practiceRow = sourcedRow({
-  topic: oneOf(practiceTopics),
+  topic: text,
   item: text,
   meaning: text,
   correction: note

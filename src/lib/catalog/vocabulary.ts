@@ -1,3 +1,5 @@
+const idsOf = <Id extends string>(named: Readonly<Record<Id, unknown>>) => Object.keys(named) as [Id, ...Id[]];
+
 /** What names an infrastructure provider and its versions; its objects, flags, kinds, limits and add-ons are tables. */
 interface InfrastructureProvider {
   readonly name: string;
@@ -18,7 +20,7 @@ interface InfrastructureProvider {
 
 /**
  * The infrastructure providers with a manager and versions of their own, by the name that clusterctl gives them. A new
- * one is an entry here, rows of the tables that data/README.md lists, and a function in src/lib/config/clusters.
+ * one is an entry here, rows of the tables that data/README.md lists, and an entry of data/flags/provider-templates.yaml.
  */
 export const infrastructureProviders = {
   nutanix: {
@@ -90,7 +92,7 @@ type Entries = typeof infrastructureProviders;
 type OwnProvider = keyof Entries;
 type ProviderManager = Entries[OwnProvider]["manager"];
 
-export const ownProviders = Object.keys(infrastructureProviders) as [OwnProvider, ...OwnProvider[]];
+export const ownProviders = idsOf(infrastructureProviders);
 export const providerManagers: readonly ProviderManager[] = ownProviders.map(
   (id) => infrastructureProviders[id].manager
 );
@@ -123,56 +125,67 @@ function minors(major: number, from: number, to: number): readonly string[] {
 export const kinds = ["measured", "published", "guide", "estimate"] as const;
 
 export const tierIds = ["small", "medium", "large", "xl", "extreme"] as const;
-export const roles = [
-  "control-plane",
-  "etcd",
-  "observability",
-  "controllers",
-  "platform",
-  "hosted-control-planes",
-  "fleet-control-plane",
-  "fleet-workers",
-  "federation-controller",
-  "central-observability",
-  "regional-observability",
-  "prometheus",
-  "thanos-sidecar",
-  "thanos-query",
-  "thanos-store",
-  "thanos-compactor",
-  "object-storage"
+/** The roles of the lines of a bill, by the tiers in which a planner buys them. */
+export const tierGroups = [
+  {id: "control-plane", name: "Control plane", roles: ["control-plane"]},
+  {id: "etcd", name: "Dedicated etcd", roles: ["etcd"]},
+  {id: "observability", name: "Observability workers", roles: ["observability"]},
+  {id: "controllers", name: "Controller workers", roles: ["controllers"]},
+  {id: "platform", name: "Platform workers", roles: ["platform"]},
+  {id: "hosted-control-planes", name: "Hosted control planes", roles: ["hosted-control-planes"]},
+  {
+    id: "fleet",
+    name: "Fleet and federation control",
+    roles: ["fleet-control-plane", "fleet-workers", "federation-controller"]
+  },
+  {
+    id: "thanos",
+    name: "Prometheus and Thanos",
+    roles: [
+      "central-observability",
+      "regional-observability",
+      "prometheus",
+      "thanos-sidecar",
+      "thanos-query",
+      "thanos-store",
+      "thanos-compactor"
+    ]
+  },
+  {id: "object-storage", name: "Object storage", roles: ["object-storage"]}
 ] as const;
-export const roleName = (role: (typeof roles)[number]) => role.replaceAll("-", " ");
+export const roles = tierGroups.flatMap((tier): readonly Role[] => tier.roles);
+export const roleName = (role: Role) => role.replaceAll("-", " ");
 export const billTables = ["small", "medium", "large", "xl", "fleet", "federated", "extreme"] as const;
-export const metrics = [
-  "disk-class",
-  "iops",
-  "sequential-iops",
-  "fsync-p99",
-  "backend-commit-p99",
-  "write-iops",
-  "write-throughput",
-  "write-p99",
-  "quota",
-  "quota-alarm",
-  "compaction",
-  "snapshot-count",
-  "heartbeat",
-  "election",
-  "network",
-  "max-wals",
-  "api-mutating-p99",
-  "api-read-p99",
-  "api-list-p99",
-  "api-p99-alert",
-  "max-requests-inflight",
-  "max-mutating-requests-inflight",
-  "watch-cache-size of clusters",
-  "watch-cache-size of machines",
-  "kube-api-qps",
-  "kube-api-burst",
-  "percentageOfNodesToScore"
-] as const;
+export const metricLabels = {
+  "disk-class": "Disk class",
+  iops: "IOPS, concurrent",
+  "sequential-iops": "IOPS, sequential with fdatasync",
+  "fsync-p99": "WAL fsync, p99",
+  "backend-commit-p99": "Backend commit, p99",
+  "write-iops": "Write IOPS",
+  "write-throughput": "Written at the busiest",
+  "write-p99": "Write, p99",
+  quota: "Database quota",
+  "quota-alarm": "Database size at which to raise an alarm",
+  compaction: "Compaction interval",
+  "snapshot-count": "Snapshot count",
+  heartbeat: "Heartbeat interval",
+  election: "Election timeout",
+  network: "Network between members",
+  "max-wals": "WAL files kept",
+  "api-mutating-p99": "API calls, mutating, p99",
+  "api-read-p99": "API calls, reading one object, p99",
+  "api-list-p99": "API calls, reading a namespace or the cluster, p99",
+  "api-p99-alert": "API calls, alert on p99",
+  "max-requests-inflight": "Requests in flight",
+  "max-mutating-requests-inflight": "Mutating requests in flight",
+  "watch-cache-size of clusters": "Watch cache of Clusters",
+  "watch-cache-size of machines": "Watch cache of Machines",
+  "kube-api-qps": "Client QPS",
+  "kube-api-burst": "Client burst",
+  percentageOfNodesToScore: "Percentage of nodes to score"
+} as const;
+export const metrics = idsOf(metricLabels);
 export const correctionKinds = [
   "arithmetic",
   "rounding",
@@ -187,7 +200,7 @@ export const pages = ["home", "bill", "targets", "workload", "operations", "sour
 
 export type Kind = (typeof kinds)[number];
 export type TierId = (typeof tierIds)[number];
-export type Role = (typeof roles)[number];
+export type Role = (typeof tierGroups)[number]["roles"][number];
 export type Metric = (typeof metrics)[number];
 
 export const providers = [...ownProviders, "in-memory"] as const;
@@ -281,15 +294,17 @@ export const platformGroups = ["control-plane", "cluster-api", "monitoring", "pl
 
 /** What keeps the workers of clusters: MachineDeployments, pools on scaling groups, or node pools of managed clusters. */
 export const workerKeepers = ["machine-deployments", "machine-pools", "pool-machines", "managed-pools"] as const;
-export const perUnits = [
-  "cluster",
-  "machineDeployment",
-  "controlPlaneMachine",
-  "worker",
-  "machinePool",
-  "managedPool",
-  "poolMachine"
-] as const;
+/** What objects are counted for. */
+export const perLabels = {
+  cluster: "cluster",
+  machineDeployment: "MachineDeployment",
+  controlPlaneMachine: "control-plane machine",
+  worker: "worker",
+  machinePool: "machine pool",
+  managedPool: "managed node pool",
+  poolMachine: "machine of a pool"
+} as const;
+export const perUnits = idsOf(perLabels);
 export const constantUnits = [
   "clusters",
   "machines",
@@ -301,8 +316,13 @@ export const constantUnits = [
 /** A hard limit fails when passed, an advice is a published suggested maximum, a policy is one's own cap. */
 export const limitClasses = ["hard", "advice", "policy"] as const;
 export const limitMends = ["clusters", "flags", "nothing"] as const;
-/** The Cluster API managers the model knows: core, control plane, bootstrap and infrastructure. */
-export const managers = ["core", "kcp", "cabpk", "infrastructure"] as const;
+export const managerNames = {
+  core: "Core manager",
+  kcp: "Control plane manager",
+  cabpk: "Bootstrap manager",
+  infrastructure: "Infrastructure manager"
+} as const;
+export const managers = idsOf(managerNames);
 
 /** Programs beside the managers that some providers bring along. */
 export const operatorNames = {
@@ -312,7 +332,7 @@ export const operatorNames = {
   kamaji: "Kamaji"
 } as const;
 export type OperatorId = keyof typeof operatorNames;
-export const operatorIds = Object.keys(operatorNames) as [OperatorId, ...OperatorId[]];
+export const operatorIds = idsOf(operatorNames);
 
 export type LimitClass = (typeof limitClasses)[number];
 
@@ -397,7 +417,7 @@ export const demandFigures = {
 } as const satisfies Record<string, Figure>;
 
 export type DemandFigure = keyof typeof demandFigures;
-export const demandFigureKeys = Object.keys(demandFigures) as DemandFigure[];
+export const demandFigureKeys = idsOf(demandFigures);
 
 export type FleetFigure = {
   [K in DemandFigure]: (typeof demandFigures)[K]["fleet"] extends null ? never : K;

@@ -1,6 +1,7 @@
 import {greatest, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import type {Role} from "../catalog/vocabulary.js";
+import {tierGroups} from "../catalog/vocabulary.js";
 import {filled, type HostUse, loadIn, ownHostsIn, usesOn} from "../cost/own-hosts.js";
 import {pricingFor} from "../cost/pricing.js";
 import {hostOf} from "../cost/servers.js";
@@ -8,7 +9,6 @@ import {say} from "../model/say.js";
 import {inNumbers} from "../model/value.js";
 import {nodesNeeded} from "../plan/capacity.js";
 import {largestManaged, type Plan, plan} from "../plan/plan.js";
-import {tierGroups} from "../plan/roll-up.js";
 import {limitRowOf} from "../sizing/context.js";
 import type {OwnNodes} from "../sizing/own-nodes.js";
 import type {Fillings} from "../text/fill.js";

@@ -1,6 +1,6 @@
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {managedServiceOf} from "../catalog/vocabulary.js";
+import {managedServiceOf, tierGroups} from "../catalog/vocabulary.js";
 import {toCents} from "../model/arithmetic.js";
 import {ruleRow} from "../model/rows.js";
 import {say} from "../model/say.js";
@@ -13,7 +13,7 @@ import {type DedicatedTier, dedicatedFields, shareOfWorker} from "../sizing/node
 import type {Fillings} from "../text/fill.js";
 import {formatNumber, formatPercent} from "../text/format.js";
 import {hardwareOf, largestManaged, type Plan, plan} from "./plan.js";
-import {type RollUp, rollUpByGroup, tierGroups} from "./roll-up.js";
+import {type RollUp, rollUpByGroup} from "./roll-up.js";
 
 /** A tier that people look for in a bill: with what it takes, or, where it is off, with what it would add. */
 export interface TierRow extends RollUp {

@@ -2,6 +2,7 @@ import type {CapiDefault} from "../catalog/reference-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {defaultRow} from "../catalog/versions.js";
 import type {CapiComponent} from "../catalog/vocabulary.js";
+import {managerNames} from "../catalog/vocabulary.js";
 import type {BillLineValues} from "../model/bill.js";
 import type {Estimate} from "../model/estimates.js";
 import {formula} from "../model/formula.js";
@@ -59,31 +60,23 @@ function ratesOf(scenario: Scenario, catalog: Catalog): CapiDefault[] {
   return [row("core"), manager ? row(manager) : undefined].filter((found) => found !== undefined);
 }
 
-const programs = [
-  {id: "api", name: "API server"},
-  {id: "etcd", name: "etcd"},
-  {id: "core", name: "Core manager"},
-  {id: "kcp", name: "Control plane manager"},
-  {id: "cabpk", name: "Bootstrap manager"},
-  {id: "infrastructure", name: "Infrastructure provider"}
-] as const;
+const programs = Object.entries({api: "API server", etcd: "etcd", ...managerNames});
 
 /**
  * CPU seconds for each cluster and machine created, on one control-plane node: there it was measured, and a manager keeps one
  * connection, so that one API server answers all of its calls.
  */
 export function creationCpuOf(part: Part, bill: readonly BillLineValues[], context: Context) {
-  const taken = programs.map((program) => {
-    const quantity = {label: `CPU of the ${program.name} to create the machines`, unit: "s"};
-    return {...program, seconds: toCreate(quantity, `${program.id}-seconds`, part, context)};
-  });
-  const seconds = figure("CPU to create the machines", "s", sum, ...taken.map((program) => program.seconds));
+  const taken = programs.map(([id, name]) =>
+    toCreate({label: `CPU of the ${name} to create the machines`, unit: "s"}, `${id}-seconds`, part, context)
+  );
+  const seconds = figure("CPU to create the machines", "s", sum, ...taken);
   const node = bill.find(({managementCluster, role}) => managementCluster === part.id && role === "control-plane");
   if (!node) throw new Error(`${part.id} has no control plane`);
   const vcpu = node.vcpu.plan; // of one control-plane node
   const minutes = figure("Time for the CPU to create the machines", "min")`
     {CPU seconds}${seconds} / ({vCPU}${vcpu} × 60)`;
-  return {programs: taken, seconds, vcpu, minutes};
+  return {seconds, vcpu, minutes};
 }
 
 interface Wait {

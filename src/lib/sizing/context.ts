@@ -1,7 +1,7 @@
 import type {Constant, LimitRow, ObjectKind} from "../catalog/demand-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {hasReached} from "../catalog/versions.js";
-import {type DemandFigure, demandFigures, type Provider, perUnits} from "../catalog/vocabulary.js";
+import {type DemandFigure, demandFigures, type Provider, perLabels, perUnits} from "../catalog/vocabulary.js";
 import type {Estimate} from "../model/estimates.js";
 import type {Rule} from "../model/formula.js";
 import {once} from "../model/once.js";
@@ -150,6 +150,20 @@ function shareOfClasses({clusters, machines}: Part, {scenario: {classes}}: Conte
   };
 }
 
+/** How many of a management cluster's clusters are of some classes: it has all classes in the proportions of the fleet. */
+export function clustersOfClasses(
+  label: string,
+  clusters: Value,
+  which: string,
+  some: readonly ClusterClass[],
+  {classes}: Scenario
+): Value {
+  const total = (of: string, rows: readonly ClusterClass[]) =>
+    fromScenario("classes", `Clusters of ${of}`, "clusters", sumOfClasses(rows).clusters);
+  return figure(label, "clusters")`
+    {part}${clusters} / {whole}${total("all classes", classes)} × {whole of that}${total(`classes ${which}`, some)}`;
+}
+
 const poolUnits = {"machine-pools": "machinePool", "managed-pools": "managedPool"} as const;
 
 /** Each pool stands in the place of a MachineDeployment. Source: Cluster API v1.14.0, core/reconcilers/machinepool. */
@@ -229,16 +243,6 @@ function unitCounts(catalog: Catalog, provider: Provider) {
     return Object.fromEntries(perUnits.map((per) => [per, sum(per)])) as PerUnit;
   }
 }
-
-const perLabels: Readonly<Record<Per, string>> = {
-  cluster: "cluster",
-  machineDeployment: "MachineDeployment",
-  controlPlaneMachine: "control-plane machine",
-  worker: "worker",
-  machinePool: "machine pool",
-  managedPool: "managed node pool",
-  poolMachine: "machine of a pool"
-};
 
 /** Units that a load has none of are left out. */
 export function unitsOf(load: ClusterLoad): Partial<PerUnit> {

@@ -1,7 +1,7 @@
 import type {ComponentRow} from "../catalog/platform-schemas.js";
 import {
   type componentTopics,
-  type Manager,
+  managerNames,
   operatorNames,
   type PlatformId,
   type platformGroups,
@@ -128,13 +128,6 @@ function inAll(each: readonly {readonly id: string; readonly parts: readonly Pla
     return {...part, ...amountOf(total)};
   });
 }
-
-const managerNames: Readonly<Record<Manager, string>> = {
-  core: "Core manager",
-  kcp: "Control plane manager",
-  cabpk: "Bootstrap manager",
-  infrastructure: "Infrastructure manager"
-};
 
 interface Scene extends Site {
   readonly platform: Platform;

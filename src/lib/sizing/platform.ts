@@ -9,8 +9,7 @@ import {rowById} from "../model/rows.js";
 import {product, productOf, sum, sumOfProducts, sumValues} from "../model/sums.js";
 import {currentWay, figure, fromScenario, fromTable, type Term, type Value} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
-import {sumOfClasses} from "../scenario/parse.js";
-import type {ClusterLoad, Context, PartLoad} from "./context.js";
+import {type ClusterLoad, type Context, clustersOfClasses, type PartLoad} from "./context.js";
 
 export const PLATFORMS = "platform/platforms.csv";
 const COMPONENTS = "platform/components.csv";
@@ -299,13 +298,9 @@ export function hostedClusters({clusters}: Pick<PartLoad, "clusters">, context: 
   const {classes, hostedControlPlanes, controlPlaneMachines} = scenario;
   if (hostedControlPlanes === "managed") return null;
   if (!classes.length) return controlPlaneMachines === 0 ? clusters : null;
-  const total = (label: string, rows: typeof classes) =>
-    fromScenario("classes", label, "clusters", sumOfClasses(rows).clusters);
   const hosted = classes.filter((row) => row.controlPlaneMachines === 0);
-  if (!hosted.length) return null;
-  return figure("Clusters with a hosted control plane", "clusters")`
-    {part}${clusters} / {whole}${total("Clusters of all classes", classes)}
-    × {whole of that}${total("Clusters of classes without control-plane machines", hosted)}`;
+  const label = "Clusters with a hosted control plane";
+  return hosted.length ? clustersOfClasses(label, clusters, "without control-plane machines", hosted, scenario) : null;
 }
 
 type Figure = "pods" | "cores" | "memoryGiB" | "storageGB";

@@ -1,7 +1,8 @@
 import type {FioOption} from "../catalog/operations-schemas.js";
+import {metricLabels} from "../catalog/vocabulary.js";
 import {say} from "../model/say.js";
 import type {Plan} from "../plan/plan.js";
-import {metricLabels, targetPath, targetValue} from "../sizing/targets.js";
+import {targetPath, targetValue} from "../sizing/targets.js";
 import {formatList} from "../text/format.js";
 import {isObject, messageOf} from "../text/parse.js";
 import {type CheckedValue, checkValue} from "./limits.js";
