@@ -14,7 +14,7 @@ const testsWith = (pattern: RegExp) =>
  */
 const withPrograms = [
   ...testsWith(
-    /\b(?:spawn(?:Sync)?|execFile(?:Sync)?|execSync)\(\s*(?!process\.execPath|"node_modules)\S|laboratory\/processes/
+    /\b(?:spawn(?:Sync)?|execFile(?:Sync)?|execSync)\(\s*(?!process\.execPath|"node_modules)\S|laboratory\/processes|stand-ins/
   ),
   "test/cli-sweep.test.ts",
   "test/large-files.test.ts",

@@ -2,6 +2,10 @@ import {readData} from "../src/data/read-data.js";
 import {loadConfigTables} from "../src/lib/catalog/load.js";
 import {ownProvider} from "../src/lib/catalog/vocabulary.js";
 import type {ConfigContext, ConfigVersions} from "../src/lib/config/context.js";
+import {apfFile, etcdFiles, kubeadmFile, kubeadmPatches, schedulerFile} from "../src/lib/config/control-plane.js";
+import {kustomizeFiles, operatorProviders} from "../src/lib/config/controllers/install.js";
+import {shardFiles} from "../src/lib/config/controllers/kustomize.js";
+import {tunedManagers} from "../src/lib/config/controllers/settings.js";
 import {defaultVersion} from "../src/lib/config/versions.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {capiVersions, type providers, type ScenarioInput} from "../src/lib/scenario/fields.js";
@@ -63,3 +67,20 @@ export function allVersions(provider: (typeof providers)[number]): ConfigVersion
     return {capi, provider: ofProvider, etcd, kubernetes};
   });
 }
+
+/** The managers, by every way of installing them. */
+export const controllerFiles = (context: ConfigContext) => [
+  ...kustomizeFiles(context),
+  ...(context.plan.management.shards > 1 ? shardFiles(tunedManagers(context), context) : [operatorProviders(context)])
+];
+
+/** The files that set flags of the managers and of the control plane. */
+export const flagFiles = (context: ConfigContext) => [
+  ...controllerFiles(context),
+  apfFile(context),
+  kubeadmFile("stacked", context),
+  kubeadmFile("external", context),
+  ...etcdFiles(context).filter(({path}) => path !== "etcd/maintain.sh"),
+  ...kubeadmPatches(context),
+  schedulerFile(context)
+];

@@ -9,8 +9,7 @@ import {
   startServer,
   type Workspace
 } from "../scripts/laboratory/processes.js";
-import {everyFile} from "../src/lib/config/files.js";
-import {fleetContextFor} from "./fleet-context.js";
+import {everyFile, fleetContextFor} from "./fleet-context.js";
 
 /** The paths of real programs; `restores` is the one that restores snapshots. */
 export interface EtcdPrograms {

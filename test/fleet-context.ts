@@ -1,6 +1,6 @@
 import type {ConfigFile} from "../src/lib/config/config-file.js";
 import type {ConfigVersions, FleetContext} from "../src/lib/config/context.js";
-import {everyFile} from "../src/lib/config/files.js";
+import {filesFor} from "../src/lib/config/files.js";
 import {providers, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {presets} from "../src/lib/scenario/scenario.js";
 import {allVersions, contextFor} from "./config-context.js";
@@ -10,6 +10,9 @@ import {operations} from "./library.js";
 export function fleetContextFor(scenario: ScenarioInput, versions: Partial<ConfigVersions> = {}): FleetContext {
   return {...contextFor(scenario, versions), operations};
 }
+
+/** What everybody gets, and all that `--with` adds. */
+export const everyFile = (context: FleetContext) => filesFor(context, ["all"]);
 
 export interface Case {
   readonly name: string;

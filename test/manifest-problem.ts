@@ -6,6 +6,7 @@ import {PrometheusRule} from "@kubernetes-models/prometheus-operator/monitoring.
 import {ServiceMonitor} from "@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/ServiceMonitor";
 import {Deployment} from "kubernetes-models/apps/v1/Deployment";
 import {StatefulSet} from "kubernetes-models/apps/v1/StatefulSet";
+import {CronJob} from "kubernetes-models/batch/v1/CronJob";
 import {FlowSchema} from "kubernetes-models/flowcontrol.apiserver.k8s.io/v1/FlowSchema";
 import {PriorityLevelConfiguration} from "kubernetes-models/flowcontrol.apiserver.k8s.io/v1/PriorityLevelConfiguration";
 import {ClusterRole} from "kubernetes-models/rbac.authorization.k8s.io/v1/ClusterRole";
@@ -31,6 +32,7 @@ const published = {
   "argoproj.io/v1alpha1": {ApplicationSet, AppProject},
   "monitoring.coreos.com/v1": {PodMonitor, Prometheus, PrometheusRule, ServiceMonitor},
   "apps/v1": {Deployment, StatefulSet},
+  "batch/v1": {CronJob},
   "flowcontrol.apiserver.k8s.io/v1": {FlowSchema, PriorityLevelConfiguration},
   "rbac.authorization.k8s.io/v1": {ClusterRole, ClusterRoleBinding},
   v1: {ConfigMap, Namespace, Secret, Service, ServiceAccount}

@@ -86,7 +86,7 @@ function agentHere(text: string, {tls, own}: {readonly tls: number; readonly own
       .replace(`${variable("METRICS_ENDPOINT")}:8443`, `127.0.0.1:${tls}`)
       .replace("/etc/prometheus/secrets/metrics-client", client);
   const {externalLabels, remoteWrite} = prometheus.prometheusSpec;
-  const [{url, tlsConfig}] = remoteWrite;
+  const [{url, tlsConfig, queueConfig, writeRelabelConfigs = []}] = remoteWrite;
   const tls_config = {
     ca_file: filled(tlsConfig.caFile),
     cert_file: filled(tlsConfig.certFile),
@@ -96,7 +96,17 @@ function agentHere(text: string, {tls, own}: {readonly tls: number; readonly own
   return JSON.stringify({
     global: {scrape_interval: "1s", external_labels: {cluster: filled(externalLabels.cluster)}},
     scrape_configs: [{job_name: "own", static_configs: [{targets: [`127.0.0.1:${own}`]}]}],
-    remote_write: [{url: filled(url), tls_config}]
+    remote_write: [
+      {
+        url: filled(url),
+        tls_config,
+        queue_config: {retry_on_http_429: queueConfig.retryOnRateLimit},
+        write_relabel_configs: writeRelabelConfigs.map(({sourceLabels, ...rest}: {sourceLabels: string[]}) => ({
+          ...rest,
+          source_labels: sourceLabels
+        }))
+      }
+    ]
   });
 }
 

@@ -228,6 +228,56 @@
       version: ((api))
       fields: {spec: {template: {spec: *deletion}}}
 
+# What makes a management cluster of the provider's template: the flags of the plan, and pods on the control plane where it has
+# no workers. Arguments are a list from v1beta2 on, which a patch replaces as a whole.
+- id: bootstrap
+  objects:
+    - kind: KubeadmControlPlane
+      version: ((api))
+      fields:
+        spec:
+          kubeadmConfigSpec:
+            clusterConfiguration:
+              etcd: {local: {extraArgs: ((etcd))}}
+              apiServer: {extraArgs: ((apiServer))}
+              controllerManager: {extraArgs: ((controllerManager))}
+              scheduler: {extraArgs: ((scheduler))}
+            ((if !workerCount)):
+              initConfiguration: {nodeRegistration: {taints: []}}
+              joinConfiguration: {nodeRegistration: {taints: []}}
+# Its machines, for each provider that can make one: all get the size of the control plane, then the workers theirs. A type that
+# stands for a size is asked for by management.sh.
+- id: bootstrap/aws
+  objects:
+    - {kind: AWSMachineTemplate, fields: {spec: {template: {spec: {instanceType: &control-type "${MANAGEMENT_CONTROL_PLANE_TYPE}", rootVolume: {size: ((diskGB))}}}}}}
+    - {kind: AWSMachineTemplate, name: .*-md-0, fields: {spec: {template: {spec: {instanceType: &worker-type "${MANAGEMENT_WORKER_TYPE}"}}}}}
+    - kind: AWSCluster # its security groups keep Prometheus from the metrics of the control plane otherwise
+      fields:
+        spec:
+          network:
+            additionalControlPlaneIngressRules:
+              - {description: etcd metrics, protocol: tcp, fromPort: 2381, toPort: 2381, sourceSecurityGroupRoles: [node]}
+              - {description: control plane metrics, protocol: tcp, fromPort: 10257, toPort: 10259, sourceSecurityGroupRoles: [node]}
+- id: bootstrap/azure
+  objects:
+    - {kind: AzureMachineTemplate, fields: {spec: {template: {spec: {vmSize: *control-type}}}}}
+    - {kind: AzureMachineTemplate, name: .*-md-0, fields: {spec: {template: {spec: {vmSize: *worker-type}}}}}
+- id: bootstrap/gcp
+  objects:
+    - {kind: GCPMachineTemplate, fields: {spec: {template: {spec: {instanceType: *control-type, rootDeviceSize: ((diskGB))}}}}}
+    - {kind: GCPMachineTemplate, name: .*-md-0, fields: {spec: {template: {spec: {instanceType: *worker-type}}}}}
+- id: bootstrap/openstack
+  objects:
+    - {kind: OpenStackMachineTemplate, fields: {spec: {template: {spec: {flavor: *control-type}}}}}
+    - {kind: OpenStackMachineTemplate, name: .*-md-0, fields: {spec: {template: {spec: {flavor: *worker-type}}}}}
+- id: bootstrap/vsphere # a linked clone would keep the disk of its template
+  objects:
+    - {kind: VSphereMachineTemplate, fields: {spec: {template: {spec: {numCPUs: ((controlVcpu)), memoryMiB: ((controlMiB)), cloneMode: fullClone, diskGiB: ((diskGB))}}}}}
+    - {kind: VSphereMachineTemplate, name: .*-worker, fields: {spec: {template: {spec: {numCPUs: ((workerVcpu)), memoryMiB: ((workerMiB))}}}}}
+- id: bootstrap/nutanix # which has one template for all machines
+  objects:
+    - {kind: NutanixMachineTemplate, fields: {spec: {template: {spec: {vcpusPerSocket: 1, vcpuSockets: ((mostVcpu)), memorySize: ((mostGiB))Gi, systemDiskSize: ((diskGB))Gi}}}}}
+
 - id: namespaces
   objects:
     - ((each namespaces)):
@@ -298,8 +348,22 @@
     - installation:
         cni: {type: Calico, ipam: {type: Calico}}
         calicoNetwork:
+          mtu: ((mtu))
           ((if isRouted)): {bgp: Enabled, ipPools: [{cidr: &pods "{{ index .Cluster.spec.clusterNetwork.pods.cidrBlocks 0 }}", encapsulation: IPIP}]}
-          ((if isWrapped)): {bgp: Disabled, ipPools: [{cidr: *pods, encapsulation: VXLAN}]}
+          ((if !isRouted)): {bgp: Disabled, ipPools: [{cidr: *pods, encapsulation: VXLAN}]}
+        # Typha and the operator tolerate every taint as shipped, come back to a node that is being drained, and hold up its end.
+        typhaDeployment:
+          spec:
+            template:
+              spec:
+                tolerations: &of-new-nodes
+                  - {operator: Exists, effect: NoExecute}
+                  - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+                  - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoSchedule}
+                  - {key: node.kubernetes.io/network-unavailable, operator: Exists, effect: NoSchedule}
+                  - {key: node.cloudprovider.kubernetes.io/uninitialized, operator: Exists, effect: NoSchedule}
+                  - {key: node.cluster.x-k8s.io/uninitialized, operator: Exists, effect: NoSchedule}
+      tolerations: *of-new-nodes
 - id: values/openstack/ccm
   objects:
     - secret: {create: false, name: cloud-config}
@@ -319,7 +383,7 @@
       nodeSelector: {node-role.kubernetes.io/control-plane: ""}
       tolerations: [*control-plane-taint, *uninitialized, {key: node.kubernetes.io/not-ready, effect: NoSchedule}]
 - id: values/aws/csi
-  objects: [{controller: *on-control-plane}]
+  objects: [{controller: *on-control-plane, defaultStorageClass: {enabled: true}}]
 - id: values/azure/ccm
   objects: [{infra: {clusterName: *cluster}, cloudControllerManager: {clusterCIDR: *pods}}]
 - id: values/azure/csi

@@ -1,6 +1,7 @@
 # What each provider makes clusters of: the fields of its objects, how kubeadm sets up a machine, what differs by cluster in a
 # ClusterClass (patches), what the plan changes in the template that the provider ships (upstream), and what its manager signs
-# in with (manager).
+# in with (manager). `needs` and `later` are lines of the README; `tools`, `checks` and `signIn` are shell of up.sh, `room` and
+# `beforeCluster` of cluster.sh.
 #
 # ${NAMES} are filled in by clusterctl, ((names)) by the plan, as in data/manifests. Versions are those of the provider.
 
@@ -126,6 +127,12 @@
     changes: # it leaves the address of the API server to whoever uses it
       - {kind: KubeadmControlPlane, fields: {spec: {kubeadmConfigSpec: *kube-vip}}}
   note: As many BareMetalHosts as machines have to be available in the namespace of the cluster. Unhealthy hosts are rebooted before they are replaced.
+  needs:
+    - An image for the Kubernetes version on a web server that Ironic reaches, and as many available BareMetalHosts as a cluster has machines, all in one of the namespaces of the clusters. `cluster.sh` takes a namespace that has them.
+  room:
+    test: >-
+      (($("$kubectl" -n "$one" get baremetalhosts.metal3.io -o jsonpath='{range .items[*]}{.status.provisioning.state}{.spec.consumerRef.name}{"\n"}{end}' | grep -cx available || true) >= control_planes + workers))
+    otherwise: "No namespace has $((control_planes + workers)) available BareMetalHosts, which have to be in that of their cluster: ${namespaces[*]}"
 
 # CAPX; kube-vip holds the address of the API server. vCPUs and memory are those of CAPX's own template, as the plan sizes no
 # workload machines. Source: CAPX v1.10.3, templates; v1.4.0 to v1.10.3, config/manager/manager.yaml.
@@ -203,6 +210,8 @@
     bringsCloudProvider: true
     leftOut: [{kind: MachineHealthCheck, name: .*-mhc}]
   note: Nodes stay tainted until the Nutanix cloud controller manager runs in the cluster.
+  needs:
+    - An image for the Kubernetes version in Prism Central, as https://image-builder.sigs.k8s.io makes it, and a subnet that hands out addresses.
   manager:
     variables: [NUTANIX_USER, NUTANIX_PASSWORD]
     others: [NUTANIX_ENDPOINT]
@@ -257,6 +266,8 @@
     optional: {VSPHERE_FOLDER: folder, VSPHERE_RESOURCE_POOL: resourcePool, VSPHERE_STORAGE_POLICY: storagePolicyName}
     bringsCloudProvider: true
   note: The template of the machines is made beforehand. It has a snapshot, as linked clones need one, and a disk of ((diskGB)) GB at least, which they keep. Nodes stay tainted until the vSphere cloud provider runs in the cluster.
+  needs:
+    - A template for the Kubernetes version in vCenter, as https://image-builder.sigs.k8s.io makes it. It has a snapshot, or no linked clone is made, and a disk of ((diskGB)) GB at least, which clones keep. Its network has DHCP.
   manager:
     variables: [VSPHERE_USERNAME, VSPHERE_PASSWORD]
     commands:
@@ -304,6 +315,7 @@
       targets: [{in: worker-machines, path: /instanceType}]
   upstream:
     since: v2.2.0
+    later: &v1beta1 "The provider's template is of v1beta1, which Cluster API stops serving with v1.16, planned for April 2027. Before that, upgrade the provider, run `clusters/upstream/build.sh` again, and write the clusters in Git anew."
     asks: [AWS_CONTROL_PLANE_MACHINE_TYPE, AWS_NODE_MACHINE_TYPE, AWS_REGION, AWS_SSH_KEY_NAME]
     changes:
       - {kind: AWSCluster, fields: {spec: {imageLookupOrg: "${AWS_IMAGE_ACCOUNT}"}}}
@@ -311,11 +323,17 @@
     # Its add-ons are charts of clusters/addons.yaml, where the cloud controller manager tolerates more.
     leftOut: [{kind: ClusterResourceSet}, {kind: ConfigMap}]
   note: "clusterawsadm makes the instance profiles. AWS_IMAGE_ACCOUNT is the account that has an image of your own for each Kubernetes version, as image-builder makes and names them (capa-ami-*): CAPA's public ones are for tests, and are deleted when their version is old."
+  needs:
+    - An image of your own for the Kubernetes version, as https://image-builder.sigs.k8s.io makes and names it (`capa-ami-*`). CAPA's public ones are for tests, and are deleted when their version is old.
+  later:
+    - "CAPA signs in with your own keys. Those of SSO end within hours, and with them every repair: give it a role. With its pods on control-plane nodes that CAPA made, run `clusterawsadm controller zero-credentials`, then `clusterawsadm controller rollout-controller`; on EKS see https://cluster-api-aws.sigs.k8s.io/topics/specify-management-iam-role."
   manager:
     variables: [AWS_B64ENCODED_CREDENTIALS]
     tools: [clusterawsadm]
     commands:
-      - "clusterawsadm bootstrap iam create-cloudformation-stack   # once for the account: roles, and the profiles that the templates name"
+      - |-
+        printf '%s\n' 'apiVersion: bootstrap.aws.infrastructure.cluster.x-k8s.io/v1beta1' 'kind: AWSIAMConfiguration' 'spec: {controlPlane: {enableCSIPolicy: true}}' >iam.yaml
+      - "clusterawsadm bootstrap iam create-cloudformation-stack --config iam.yaml   # once for the account: roles, and the profiles that the templates name"
       - export AWS_B64ENCODED_CREDENTIALS=$(clusterawsadm bootstrap credentials encode-as-profile)
     secret: {name: capa-manager-bootstrap-credentials, data: {credentials: "${AWS_B64ENCODED_CREDENTIALS}"}}
 
@@ -405,6 +423,7 @@
           template: "{{ .builtin.machineDeployment.infrastructureRef.name }}-azure-json"
   upstream:
     since: v1.8.0
+    later: *v1beta1
     asks: [AZURE_CONTROL_PLANE_MACHINE_TYPE, AZURE_LOCATION, AZURE_NODE_MACHINE_TYPE, AZURE_SUBSCRIPTION_ID, AZURE_TENANT_ID, CLUSTER_IDENTITY_NAME]
     variables:
       AZURE_SSH_PUBLIC_KEY_B64: ${AZURE_SSH_PUBLIC_KEY_B64}
@@ -414,6 +433,47 @@
       - {kind: AzureMachineTemplate, fields: {spec: {template: {spec: {image: {id: "${AZURE_IMAGE_ID}"}}}}}}
     leftOut: [{kind: AzureClusterIdentity}]
   note: "AZURE_IMAGE_ID is the id of an image of your own for the Kubernetes version, in a gallery or by itself: CAPZ's reference images are for tests, and are deleted when their version is old. The identity of the control-plane machines needs the rights of the Azure cloud provider: to read and write machines, disks, networks and load balancers of the resource group."
+  needs:
+    - An image of your own for the Kubernetes version, as https://image-builder.sigs.k8s.io makes it. CAPZ's reference images are for tests, and are deleted when their version is old.
+    - "An issuer of the management cluster's service accounts that Azure can read: `az aks update --enable-oidc-issuer` on AKS, else https://azure.github.io/azure-workload-identity/docs/installation/self-managed-clusters/oidc-issuer.html. By it `up.sh` lets the managers of CAPZ, and no other pod, sign in as Contributor of the subscription. `cluster.sh` gives the control plane of each cluster an identity for its own resource group alone. For both `az` is signed in as somebody who may assign roles."
+  tools: [az]
+  asks: [AZURE_CLIENT_ID, AZURE_IDENTITY_RESOURCE_GROUP, AZURE_LOCATION, AZURE_NODE_IDENTITY_NAME, AZURE_SUBSCRIPTION_ID, CLUSTER_IDENTITY_NAME]
+  checks: |-
+    issuer=$("$kubectl" get --raw /.well-known/openid-configuration | sed 's/.*"issuer":"\([^"]*\)".*/\1/')
+    if [[ -z $AZURE_CLIENT_ID && $issuer == *kubernetes.default* ]]; then
+      lacks "an issuer of service accounts that Azure can read, which $issuer is not: README.md says how"
+    fi
+  signIn: |-
+    if [[ -z $AZURE_CLIENT_ID ]]; then
+      say "An identity in Azure, for the managers of CAPZ alone"
+      group=(--subscription "$AZURE_SUBSCRIPTION_ID" --resource-group "$AZURE_IDENTITY_RESOURCE_GROUP")
+      principal=$(az identity create "${group[@]}" --name "$CLUSTER_IDENTITY_NAME" --query principalId --output tsv)
+      az role assignment create --role Contributor --scope "/subscriptions/$AZURE_SUBSCRIPTION_ID" \
+        --assignee-principal-type ServicePrincipal --assignee-object-id "$principal" --output none
+      for account in "${accounts[@]}" capz-system:azureserviceoperator-default; do
+        az identity federated-credential create "${group[@]}" --identity-name "$CLUSTER_IDENTITY_NAME" \
+          --name "${account/:/-}-$(cksum <<<"$issuer" | cut -d ' ' -f 1)" --issuer "$issuer" \
+          --subject "system:serviceaccount:$account" --audiences api://AzureADTokenExchange --output none
+      done
+      AZURE_CLIENT_ID=$(az identity show "${group[@]}" --name "$CLUSTER_IDENTITY_NAME" --query clientId --output tsv)
+    fi
+  beforeCluster: |-
+    group=(--subscription "$AZURE_SUBSCRIPTION_ID" --resource-group "$AZURE_IDENTITY_RESOURCE_GROUP")
+    if ((control_planes == 0)); then
+      if [[ -z $AZURE_CLIENT_ID ]]; then
+        AZURE_CLIENT_ID=$(az identity show "${group[@]}" --name "$CLUSTER_IDENTITY_NAME" --query clientId --output tsv)
+      fi
+      export AZURE_CLIENT_ID_USER_ASSIGNED_IDENTITY=$AZURE_CLIENT_ID
+    elif [[ -z $AZURE_NODE_IDENTITY_NAME ]]; then
+      # Every pod on its control plane can use this identity: it has rights over the resource group of this cluster alone.
+      # Both stay when the cluster is deleted.
+      AZURE_NODE_IDENTITY_NAME=$CLUSTER_NAME-cloud-provider
+      scope=$(az group create --subscription "$AZURE_SUBSCRIPTION_ID" --name "$CLUSTER_NAME" --location "$AZURE_LOCATION" --query id --output tsv)
+      principal=$(az identity create "${group[@]}" --name "$AZURE_NODE_IDENTITY_NAME" --query principalId --output tsv)
+      az role assignment create --role Contributor --scope "$scope" \
+        --assignee-principal-type ServicePrincipal --assignee-object-id "$principal" --output none
+    fi
+  mtu: 1350 # its network splits larger packets, and drops parts that arrive out of order: CAPZ v1.26.0, calico.yaml
 
 # Clusters on Compute Engine by CAPG. Source: CAPG v1.12.0, templates; v1.3.0 to v1.12.0, config/default/credentials.yaml.
 - id: GCPCluster
@@ -448,6 +508,7 @@
       variable: {description: Machine type of the workers, value: "${GCP_NODE_MACHINE_TYPE}"}
       targets: [{in: worker-machines, path: /instanceType}]
   upstream:
+    later: *v1beta1
     asks: [GCP_CONTROL_PLANE_MACHINE_TYPE, GCP_NETWORK_NAME, GCP_NODE_MACHINE_TYPE, GCP_PROJECT, GCP_REGION, IMAGE_ID]
     changes:
       - {kind: KubeadmControlPlane, fields: {spec: {kubeadmConfigSpec: *cloud-config}}}
@@ -553,6 +614,9 @@
           roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-apiserver-authentication-reader}
           subjects: [{kind: ServiceAccount, name: cloud-controller-manager, namespace: kube-system}]
   note: The image is built beforehand.
+  needs:
+    - An image for the Kubernetes version, as https://image-builder.sigs.k8s.io makes it.
+    - "A Cloud NAT in the network and region, as the machines have no public address and would pull no image: `gcloud compute routers create`, then `gcloud compute routers nats create --nat-all-subnet-ip-ranges --auto-allocate-nat-external-ips`."
   manager:
     variables: [GCP_B64ENCODED_CREDENTIALS]
     commands:
@@ -620,6 +684,9 @@
       - kind: OpenStackCluster
         fields: {spec: {managedSubnets: *large-subnet, managedSecurityGroups: {allowAllInClusterTraffic: true, allNodesSecurityGroupRules: null}}}
   note: The load balancer is Octavia's. The flavor of the control plane needs a fast disk, as etcd writes to that of the system.
+  needs:
+    - An image for the Kubernetes version in Glance, as https://image-builder.sigs.k8s.io makes it, Octavia for load balancers, and a flavor with a fast disk for control planes.
+    - "`source env.rc clouds.yaml CLOUD` fills in the three encoded secrets; CAPO has the script in `templates/` of its repository."
 
 # Simulated clusters as a provider of their own, to v1.9. Times are those of upstream's own template for tests. The controller
 # writes into the annotations of a cluster, and fails for ever where there are none: server-side apply leaves none other than

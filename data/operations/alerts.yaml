@@ -23,7 +23,7 @@
   severity: critical
   summary: "etcd on {{ $labels.instance }} fills {{ $value | humanizePercentage }} of its quota and is about to refuse writes"
   action: >-
-    Stop creating clusters, and defragment now: etcd/maintain.sh of the generated configuration does. At the quota etcd
+    Stop creating clusters, and defragment now: etcd/maintain.sh does (headroom config --with patches). At the quota etcd
     takes no write until it is compacted and defragmented and its alarm disarmed, for which the same script is.
   source: S000
   section: "etcd Alerts (EtcdDatabaseSizeCritical)"
@@ -258,6 +258,35 @@
   source: S004
   section: "Metrics Collection, Alerting"
   kind: guide
+
+- id: etcd-unread
+  alert: EtcdMetricsMissing
+  group: etcd
+  expr: absent(etcd_server_has_leader)
+  for: 30m
+  severity: warning
+  summary: Prometheus has no metrics of etcd, so that every alert on it is silent
+  action: >-
+    kubeadm has etcd serve them on 127.0.0.1 alone: give it --listen-metrics-urls=http://0.0.0.0:2381, and let the nodes of
+    Prometheus reach that port. For an etcd on machines of its own, put their addresses into etcd-metrics.yaml.
+  source: headroom
+  section: Alerts
+  kind: estimate
+
+- id: etcd-snapshot-old
+  alert: EtcdSnapshotOld
+  group: etcd
+  expr: time() - (kube_cronjob_status_last_successful_time{cronjob="etcd-snapshot"} or kube_cronjob_created{cronjob="etcd-snapshot"}) > 172800
+  for: 15m
+  severity: warning
+  summary: No snapshot of etcd has been copied off its machine for two days
+  action: >-
+    Read the logs of the last Job etcd-snapshot in kube-system. One that does not start lacks its Secret: name
+    ETCD_SNAPSHOT_TARGET, and run up.sh again.
+  needs: kube-state-metrics
+  source: headroom
+  section: Alerts
+  kind: estimate
 
 - id: scheduler-gone
   alert: SchedulerDown

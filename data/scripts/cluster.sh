@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Makes a workload cluster and waits until it is available: ./cluster.sh NAME [SIZE]
+# Makes a workload cluster, and waits until it is available: ./cluster.sh NAME [SIZE].
+#
 # What differs by cluster comes from the environment, such as CONTROL_PLANE_ENDPOINT_HOST, an address that nothing else has.
 # OUT=FILE writes the cluster there, for Git to bring it.
 set -euo pipefail
@@ -10,43 +11,55 @@ export CLUSTER_NAME=${1:?"the name of the cluster"}
 
 kubectl=${KUBECTL:-kubectl}
 clusterctl=${CLUSTERCTL:-clusterctl}
-size=${2:-${sizes[0]}}
 apply=("$kubectl" apply --server-side --force-conflicts -f -)
-# Fields that may stay empty go then: an API server refuses them.
-deliver() { sed -E "/^ *($optional): \"\"\$/d" | if [[ -n ${OUT:-} ]]; then cat >"$OUT"; else "${apply[@]}"; fi; }
+((if optional)) # Fields that may stay empty go then: an API server refuses them.
+deliver() { ((if optional: sed -E '/^ *(((optional))): ""$/d' | ))if [[ -n ${OUT:-} ]]; then cat >"$OUT"; else "${apply[@]}"; fi; }
+((size))
 
 # Into the namespace that has it, or else the one with the fewest clusters: each holds a limited number of objects.
-clusters_in() { "$kubectl" -n "$1" get clusters.cluster.x-k8s.io -o name; }
+namespace=
 fewest=
 for one in "${namespaces[@]}"; do
-  found=$(clusters_in "$one")
+  found=$("$kubectl" -n "$one" get clusters.cluster.x-k8s.io -o name)
   if grep -qx "cluster.cluster.x-k8s.io/$CLUSTER_NAME" <<<"$found"; then
     namespace=$one
     break
   fi
+((if room))   ((room)) || continue
   count=$(grep -c . <<<"$found" || true)
   if [[ -z $fewest ]] || ((count < fewest)); then
     fewest=$count
     namespace=$one
   fi
 done
+((if room)) if [[ -z $namespace ]]; then
+((if room))   echo "((noRoom))" >&2
+((if room))   exit 1
+((if room)) fi
+echo "$CLUSTER_NAME, with $control_planes control-plane machines and $workers workers, in the namespace $namespace"
 
-template=clusters/template-$size.yaml
-credentials=clusters/credentials.yaml
-if [[ -e clusters/upstream/$size ]]; then
-  template=clusters/upstream/template-$size.yaml
-  credentials=clusters/upstream/credentials.yaml
-  if [[ ! -e $template ]]; then clusters/upstream/build.sh "$provider_version"; fi
-fi
-if [[ -n $flavor ]]; then # the cloud runs the control plane, and the provider has a template for that
-  "$clusterctl" generate cluster "$CLUSTER_NAME" --infrastructure "$provider:$provider_version" --flavor "$flavor" \
-    --kubernetes-version "$KUBERNETES_VERSION" --worker-machine-count "$machines" --target-namespace "$namespace" |
-    sed '/^kind: AzureManagedControlPlane$/,/^spec:$/s/^spec:$/spec:\n  sku: {tier: Standard}/' | # the free tier has no SLA
-    deliver
-else
-  if [[ -e $credentials ]]; then "$clusterctl" generate yaml --from "$credentials" | "${apply[@]}" -n "$namespace"; fi
-  "$clusterctl" generate cluster "$CLUSTER_NAME" --from "$template" --target-namespace "$namespace" | deliver
-fi
+((beforeCluster))
+
+by_template() {
+  local folder=clusters
+  if [[ -e clusters/upstream/$size ]]; then
+    folder=clusters/upstream
+    if [[ ! -e $folder/template-$size.yaml ]]; then $folder/build.sh "$provider_version"; fi
+  fi
+  if [[ -e $folder/credentials.yaml ]]; then
+    "$clusterctl" generate yaml --from $folder/credentials.yaml | "${apply[@]}" -n "$namespace"
+  fi
+  "$clusterctl" generate cluster "$CLUSTER_NAME" --from "$folder/template-$size.yaml" --target-namespace "$namespace" | deliver
+}
+((if !flavor)) by_template
+((if flavor)) if ((control_planes > 0)); then
+((if flavor))   by_template
+((if flavor)) else # the cloud runs the control plane, and the provider has a template for that
+((if flavor))   "$clusterctl" generate cluster "$CLUSTER_NAME" --infrastructure "$provider:$provider_version" --flavor ((flavor)) \
+((if flavor))     --kubernetes-version "$KUBERNETES_VERSION" --worker-machine-count "((poolMachines))" --target-namespace "$namespace" |
+((if flavorEdit))     ((flavorEdit)) |
+((if flavor))     deliver
+((if flavor)) fi
 if [[ -n ${OUT:-} ]]; then exit; fi
 "$kubectl" -n "$namespace" wait "cluster.cluster.x-k8s.io/$CLUSTER_NAME" --for="condition=$available" --timeout="$timeout"
 echo "Its kubeconfig: $clusterctl -n $namespace get kubeconfig $CLUSTER_NAME"

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Lets the management cluster of the current context keep metrics for the fleet: up.sh runs it, and it can run again.
+#
 set -euo pipefail
 cd "$(dirname "$0")"
 # shellcheck source=variables.sh
@@ -9,15 +10,22 @@ kubectl=${KUBECTL:-kubectl}
 apply=("$kubectl" apply --server-side --force-conflicts)
 monitoring=("$kubectl" -n monitoring)
 
-# One authority for all management clusters. Keep this folder: Git does not.
+# Two authorities for all management clusters: who may write metrics, as every workload cluster does, may read none.
+# Keep this folder: Git does not.
+umask 077
 mkdir -p secrets
 echo '*' >secrets/.gitignore
-if [[ ! -e secrets/authority.crt ]]; then
-  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650 -subj /CN=thanos \
-    -keyout secrets/authority.key -out secrets/authority.crt
-fi
-"${monitoring[@]}" create secret tls thanos-ca --cert=secrets/authority.crt --key=secrets/authority.key \
-  --dry-run=client -o yaml | "${apply[@]}" -f -
+# authority FILE SECRET
+authority() {
+  if [[ ! -e secrets/$1.crt ]]; then
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650 -subj "/CN=$2" \
+      -keyout "secrets/$1.key" -out "secrets/$1.crt"
+  fi
+  "${monitoring[@]}" create secret tls "$2" --cert="secrets/$1.crt" --key="secrets/$1.key" \
+    --dry-run=client -o yaml | "${apply[@]}" -f -
+}
+authority authority thanos-ca
+authority writers metrics-writers-ca
 if [[ -e object-store/secret.yaml ]]; then envsubst <object-store/secret.yaml | "${apply[@]}" -f -; fi
 if [[ ! -e clusters/metrics-agent.yaml ]]; then exit; fi
 
@@ -32,14 +40,14 @@ apiVersion: v1
 kind: Secret
 metadata: {name: metrics-client, namespace: monitoring}
 $key"
-until [[ -n ${METRICS_ENDPOINT:-} ]]; do
+if [[ -z ${METRICS_ENDPOINT:-} ]]; then
+  if ! "${monitoring[@]}" wait service remote-write --for=jsonpath='{.status.loadBalancer.ingress}' --timeout=5m; then
+    echo "The Service remote-write gets no address. Install what gives out load balancers, or name one in METRICS_ENDPOINT." >&2
+    exit 1
+  fi
   METRICS_ENDPOINT=$("${monitoring[@]}" get service remote-write \
     -o jsonpath='{.status.loadBalancer.ingress[0].ip}{.status.loadBalancer.ingress[0].hostname}')
-  if [[ -z $METRICS_ENDPOINT ]]; then
-    echo "The Service remote-write has no address yet. Where nothing gives out load balancers, name one in METRICS_ENDPOINT."
-    sleep 10
-  fi
-done
+fi
 export METRICS_ENDPOINT
 for namespace in "${namespaces[@]}"; do
   "$kubectl" create namespace "$namespace" --dry-run=client -o yaml | "${apply[@]}" -f -

@@ -1,57 +1,77 @@
 #!/usr/bin/env bash
-# Sets up the management cluster of the current context. Run it again after a change, or where it broke off: it goes on
-# with what is missing.
+# Sets up the management cluster of the current context: ./up.sh((if severalSites:  NAME)). Run it again after a change, or where
+# it broke off: it goes on with what is missing.
+#
+# BARE=1 installs no more than makes a cluster: the providers as shipped, and what clusters share.
 set -euo pipefail
 cd "$(dirname "$0")"
+is_lacking=
 # shellcheck source=variables.sh
-. ./variables.sh
+. ./variables.sh || is_lacking=yes
 
 kubectl=${KUBECTL:-kubectl}
 clusterctl=${CLUSTERCTL:-clusterctl}
 helm=${HELM:-helm}
 apply=("$kubectl" apply --server-side --force-conflicts)
+bare=${BARE:-}
 
 say() { printf '\n%s\n' "$1"; }
+lacks() {
+  echo "Missing: $1" >&2
+  is_lacking=yes
+}
+is_release() { "$helm" status "$1" --namespace "$2" >/dev/null 2>&1; }
+# is_foreign IMAGE RELEASE NAMESPACE: whether it runs here, and somebody else has installed it
+is_foreign() { grep -qE "/$1[:@]" <<<"$images" && ! is_release "$2" "$3"; }
 
-# chart RELEASE CHART REPOSITORY VERSION NAMESPACE [ARGUMENT...]: the newest version where none is named
+# chart IMAGE RELEASE CHART REPOSITORY VERSION NAMESPACE [ARGUMENT...]: one without a version is never upgraded here
 chart() {
-  say "Chart $2"
-  "$helm" upgrade --install "$1" "$2" --repo "$3" ${4:+--version "$4"} --namespace "$5" --create-namespace "${@:6}"
+  if is_foreign "$1" "$2" "$6" || { [[ -z $5 ]] && is_release "$2" "$6"; }; then
+    say "$1 runs here already, and is left as it is."
+  else
+    say "Chart $3"
+    "$helm" upgrade --install "$2" "$3" --repo "$4" ${5:+--version "$5"} --namespace "$6" --create-namespace "${@:7}"
+  fi
 }
 
-for deployment in ${needed[@]+"${needed[@]}"}; do # as namespace/name: clusterctl does not install them
-  if ! "$kubectl" -n "${deployment%/*}" get deployment "${deployment#*/}" >/dev/null; then
-    echo "Install $deployment first: README.md says how." >&2
-    exit 1
-  fi
+# All that has to be there, before anything is changed
+site=
+for one in "${sites[@]}"; do
+  if [[ ${one##*/} == "${1:-}" || (-z ${1:-} && ${#sites[@]} == 1) ]]; then site=$one; fi
 done
-for manifest in ${manifests[@]+"${manifests[@]}"}; do "${apply[@]}" -f "$manifest"; done
+if [[ -z $site$bare ]]; then lacks "the name of this management cluster, one of: ${sites[*]##*/}"; fi
+for tool in "$kubectl" "$clusterctl" "$helm" envsubst((if tools:  ((tools)))); do
+  command -v "$tool" >/dev/null || lacks "the program $tool"
+done
+if ! images=$("$kubectl" get deployments --all-namespaces -o jsonpath='{..image}'); then
+  lacks "a cluster that answers as the current context"
+  exit 1
+fi
+has_prometheus=
+if is_foreign prometheus-operator stack monitoring; then has_prometheus=yes; fi
+defaults=$("$kubectl" get storageclasses -o jsonpath='{.items[*].metadata.annotations.storageclass\.kubernetes\.io/is-default-class}')
+if [[ -z $bare$has_prometheus && $defaults != *true* ]]; then lacks "a default StorageClass, for the volumes of Prometheus"; fi
+((if hostOperator)) "$kubectl" get customresourcedefinitions certificates.cert-manager.io >/dev/null 2>&1 || lacks "cert-manager: README.md says how"
+((if hostOperator)) "$kubectl" -n ((hostOperator)) --for=condition=Available --timeout=2m >/dev/null 2>&1 ||
+((if hostOperator))   lacks "a Bare Metal Operator that runs: README.md says how"
+((checks))
+if [[ -n $is_lacking ]]; then exit 1; fi
+
+((if signIn)) accounts=(((accounts)))
+((signIn))
 
 say "Cluster API"
-if [[ -e controllers/install-shards.sh ]]; then controllers/install-shards.sh; fi # clusterctl knows no shards
+((if resourceController)) "${apply[@]}" -f "((resourceController))"
+((if isSharded)) controllers/install-shards.sh # clusterctl knows no shards
 installed=$("$kubectl" get providers.clusterctl.cluster.x-k8s.io --all-namespaces \
   -o jsonpath='{range .items[*]}{.type} {.providerName}{"\n"}{end}' 2>/dev/null || true)
 missing=()
-for provider in ${providers[@]+"${providers[@]}"}; do # KIND FLAG NAME[:VERSION]; clusterctl refuses to install one twice
-  read -r kind flag name <<<"$provider"
+for one in ${providers[@]+"${providers[@]}"}; do # KIND FLAG NAME[:VERSION]; clusterctl refuses to install one twice
+  read -r kind flag name <<<"$one"
   if ! grep -qx "$kind ${name%%:*}" <<<"$installed"; then missing+=("$flag" "$name"); fi
 done
 if ((${#missing[@]} > 0)); then "$clusterctl" init --wait-providers "${missing[@]}"; fi
-if [[ -e controllers/patch-controllers.sh ]]; then controllers/patch-controllers.sh; fi
-
-for line in ${charts[@]+"${charts[@]}"}; do
-  read -r -a words <<<"$line"
-  chart "${words[0]}" "${words[1]}" "${words[2]}" "${words[3]#newest}" "${words[@]:4}"
-done
-
-say "Monitoring"
-if [[ -n $ALERTS_CHAT_URL && -n $ALERTS_ON_CALL_URL && -n $ALERTS_HEARTBEAT_URL ]]; then
-  envsubst <alerting/routing.yaml | "${apply[@]}" -f -
-else
-  echo "Nobody is told of alerts: they need ALERTS_CHAT_URL, ALERTS_ON_CALL_URL and ALERTS_HEARTBEAT_URL."
-fi
-if [[ -e metrics.sh ]]; then ./metrics.sh; fi
-for file in ${objects[@]+"${objects[@]}"}; do "${apply[@]}" -f "$file"; done
+((if !isSharded)) if [[ -z $bare ]]; then controllers/patch-controllers.sh; fi
 
 say "What the workload clusters share"
 for namespace in "${namespaces[@]}"; do
@@ -60,5 +80,28 @@ for namespace in "${namespaces[@]}"; do
     if [[ -e $file ]]; then "$clusterctl" generate yaml --from "$file" | "${apply[@]}" -n "$namespace" -f -; fi
   done
 done
+if [[ -n $bare ]]; then exit; fi
 
-say "The management cluster is set up. Next: ./cluster.sh NAME"
+((platform))
+if [[ -n $has_prometheus ]]; then
+  "${apply[@]}" -f management/objects.yaml --selector '!((ownPrometheus))'
+  say "A Prometheus runs here already, and is left as it is. Have it select the rules and monitors of the namespace monitoring."
+  echo "Alerts on clusters and machines need the ConfigMap headroom-state-metrics of management/objects.yaml in its kube-state-metrics."
+else
+  chart prometheus-operator stack kube-prometheus-stack https://prometheus-community.github.io/helm-charts 88.5.3 monitoring \
+    --values monitoring/stack-values.yaml
+  if [[ -n $ALERTS_CHAT_URL && -n $ALERTS_ON_CALL_URL && -n $ALERTS_HEARTBEAT_URL ]]; then
+    envsubst <alerting/routing.yaml | "${apply[@]}" -f -
+  else
+    say "Nobody is told of alerts: they need ALERTS_CHAT_URL, ALERTS_ON_CALL_URL and ALERTS_HEARTBEAT_URL."
+  fi
+  if [[ -e metrics.sh ]]; then ./metrics.sh; fi
+  for file in management/objects.yaml "$site"/{prometheus,etcd-metrics,thanos-sidecar}.yaml; do
+    if [[ -e $file ]]; then "${apply[@]}" -f "$file"; fi
+  done
+fi
+if [[ -e priority/cluster-api.yaml ]]; then "${apply[@]}" -f priority/cluster-api.yaml; fi
+
+((snapshotTarget))
+
+say "The management cluster is set up.((if hasClusterScript:  Next: ./cluster.sh NAME))"

@@ -1,24 +1,28 @@
-# shellcheck shell=bash disable=SC2034
-# A sample: the generated file has the values of the plan.
-providers=("CoreProvider --core cluster-api:v1.14.2")
-provider_version=v1.0.0
-needed=()
-manifests=()
-charts=("stack kube-prometheus-stack https://prometheus-community.github.io/helm-charts 88.5.3 monitoring")
-objects=(monitoring/objects.yaml)
-namespaces=(fleet-clusters)
-sizes=(cluster)
-available=Available
-timeout=1h
-MANAGEMENT_CLUSTER_NAME=management
-MANAGEMENT_ENDPOINT_IP=10.0.0.10
-MANAGEMENT_LOAD_BALANCER_RANGE=10.0.0.11-10.0.0.19
-WORKSPACE_NAMESPACE=kommander-default-workspace
-nutanix=(--endpoint https://prism.example.com:9440)
-management=(--control-plane-replicas 3)
-workload=(--control-plane-replicas 3)
-flavor=
-optional=
-provider=aws
-machines=3
-ALERTS_CHAT_URL=
+# The variables of all scripts and templates.
+#
+# shellcheck shell=bash disable=SC2034,SC2317
+
+# Fill in what is yours, between :- and the bracket; what the environment has counts more.
+((variables))
+
+# From the plan
+((if gates)) export ((gates))
+((ofInstaller))
+((if !ofInstaller)) provider=((provider))
+((if !ofInstaller)) provider_version=((providerVersion))
+((if !ofInstaller)) providers=((providers))
+sites=((sites))
+namespaces=((namespaces))
+sizes=((sizes)) # each with its control-plane machines and workers
+available=((available))
+timeout=((timeout))
+
+needed_here=(((needed)))
+empty=
+for name in "${needed_here[@]}"; do
+  if [[ -z ${!name} ]]; then empty+=" $name"; fi
+done
+if [[ -n $empty ]]; then
+  echo "variables.sh: no value yet for$empty" >&2
+  return 1 2>/dev/null || exit 1 # a shell that reads it stays
+fi

@@ -99,7 +99,10 @@ test("scale-test/create-clusters.sh creates a batch, and ends once it is availab
 });
 
 /** A manager as clusterctl installs it, for the scripts to patch: here it runs as a process. */
-const deploymentOf = ({row: {namespace, deployment: name, container}}: ReturnType<typeof tunedManagers>[number]) => ({
+const deploymentOf = (
+  {row: {namespace, deployment: name, container}}: ReturnType<typeof tunedManagers>[number],
+  image = "manager"
+) => ({
   apiVersion: "apps/v1",
   kind: "Deployment",
   metadata: {name, namespace},
@@ -107,7 +110,7 @@ const deploymentOf = ({row: {namespace, deployment: name, container}}: ReturnTyp
     selector: {matchLabels: {name}},
     template: {
       metadata: {labels: {name}},
-      spec: {containers: [{name: container, image: "manager", args: ["--leader-elect"]}]}
+      spec: {containers: [{name: container, image, args: ["--leader-elect"]}]}
     }
   }
 });
@@ -129,10 +132,55 @@ test("up.sh and cluster.sh run as written, twice, and make a second cluster besi
     `#!/usr/bin/env bash\n[[ $* == *" rollout "* ]] || exec ${await kubectl()} "$@"\n`
   );
   const HELM = written("helm", "#!/usr/bin/env bash\n");
-  const env = {...process.env, KUBECTL, CLUSTERCTL: await clusterctl(), HELM, KUBERNETES_VERSION: "v1.35.0"};
+  const env = {
+    ...process.env,
+    KUBECTL,
+    CLUSTERCTL: await clusterctl(),
+    HELM,
+    KUBERNETES_VERSION: "v1.35.0",
+    ETCD_SNAPSHOT_TARGET: ":s3:bucket"
+  };
   const run = async (script: string, ...args: string[]) =>
     (await promisify(execFile)("bash", [join(folder, script), ...args], {env})).stdout;
+  await expect(run("up.sh")).rejects.toThrow("Missing: a default StorageClass");
+  const metadata = {name: "disks", annotations: {"storageclass.kubernetes.io/is-default-class": "true"}};
+  await api.apply({
+    apiVersion: "storage.k8s.io/v1",
+    kind: "StorageClass",
+    metadata,
+    ...{provisioner: "example.com/disks"}
+  });
+
+  // somebody else's Prometheus is left alone, until it is one of the release that up.sh makes
+  const [core] = tunedManagers(context);
+  const row = {namespace: "default", deployment: "operator", container: "operator"};
+  if (core) await api.apply(deploymentOf({...core, row: {...core.row, ...row}}, "example.com/prometheus-operator:v1"));
+  const kinds = async () => {
+    const asked = [
+      "-n",
+      "monitoring",
+      "get",
+      "prometheuses,alertmanagers,prometheusrules",
+      "-o",
+      "jsonpath={.items[*].kind}"
+    ];
+    return new Set((await promisify(execFile)(KUBECTL, asked)).stdout.split(" "));
+  };
+  written("helm", "#!/usr/bin/env bash\n[[ $1 != status ]]\n");
+  expect(await run("up.sh")).toContain("A Prometheus runs here already");
+  expect(await kinds()).toEqual(new Set(["PrometheusRule"]));
+  written("helm", "#!/usr/bin/env bash\n");
   for (const _ of ["new", "again"]) expect(await run("up.sh")).toContain("The management cluster is set up.");
+  expect(await kinds()).toEqual(new Set(["Prometheus", "Alertmanager", "PrometheusRule"]));
+
+  const target = (await api.get("/api/v1/namespaces/kube-system/secrets/etcd-snapshot")) as {data: {target: string}};
+  expect(atob(target.data.target)).toBe(":s3:bucket");
+  expect(await api.get("/apis/batch/v1/namespaces/kube-system/cronjobs/etcd-snapshot")).toMatchObject({
+    kind: "CronJob"
+  });
+  expect(await api.get("/api/v1/namespaces/capi-system/resourcequotas/critical-pods")).toMatchObject({
+    spec: {scopeSelector: {matchExpressions: [{values: ["system-cluster-critical"]}]}}
+  });
   for (const name of ["first", "first", "second"])
     expect(await run("cluster.sh", name)).toContain(`cluster.cluster.x-k8s.io/${name} condition met`);
 });

@@ -7,8 +7,7 @@ import {parseAllDocuments} from "yaml";
 import {buildProgram} from "../../scripts/laboratory/go-programs.js";
 import type {ApiServer, Manifest} from "../../scripts/laboratory/kubernetes.js";
 import {openWorkspace} from "../../scripts/laboratory/processes.js";
-import {everyFile} from "../../src/lib/config/files.js";
-import {fleetContextFor} from "../fleet-context.js";
+import {everyFile, fleetContextFor} from "../fleet-context.js";
 import {startControlPlane} from "./control-plane.js";
 import {kustomized, writeRepository} from "./write-repository.js";
 

@@ -7,9 +7,8 @@ import {parse} from "yaml";
 import {buildProgram} from "../../scripts/laboratory/go-programs.js";
 import {openWorkspace} from "../../scripts/laboratory/processes.js";
 import {variable} from "../../src/lib/config/context.js";
-import {everyFile} from "../../src/lib/config/files.js";
 import {writeFiles} from "../../src/system/write-files.js";
-import {fleetContextFor} from "../fleet-context.js";
+import {everyFile, fleetContextFor} from "../fleet-context.js";
 
 const run = promisify(execFile);
 const workspace = openWorkspace(5);

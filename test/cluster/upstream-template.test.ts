@@ -15,6 +15,12 @@ import {valueFor} from "./generated-objects.js";
 import {installDefinitions} from "./install-definitions.js";
 import {releaseOf, type ShippingProvider, shippedKinds, shippingProviders, writeReleases} from "./provider-releases.js";
 
+const given = {
+  CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.10",
+  AZURE_NODE_IDENTITY_NAME: "made-before",
+  MANAGEMENT_CONTROL_PLANE_TYPE: "for-control-planes",
+  MANAGEMENT_WORKER_TYPE: "for-workers"
+};
 const workspace = openWorkspace(30);
 let releases: Readonly<Record<string, string>>;
 let server: ApiServer;
@@ -27,30 +33,38 @@ beforeAll(async () => {
 });
 afterAll(() => workspace.close());
 
+/** Some management clusters have workers, and the others none. */
+const contextOf = (provider: ShippingProvider) =>
+  fleetContextFor(
+    {clusters: provider === "vsphere" ? 8 : 60, provider, platform: "flux"},
+    {provider: releaseOf(provider)}
+  );
+
 /** Writes the files of a fleet, and gives the environment of somebody who has filled in what variables.sh demands. */
 function prepared(provider: ShippingProvider): {folder: string; env: Record<string, string | undefined>} {
   const folder = join(workspace.folder, provider);
-  const files = filesFor(fleetContextFor({clusters: 8, provider, platform: "flux"}, {provider: releaseOf(provider)}));
+  const files = filesFor(contextOf(provider), ["bootstrap"]);
   writeFiles(folder, files, {force: true});
   const text = readFileSync(join(folder, "variables.sh"), "utf8");
   const demanded = [...(/needed_here=\(([^)]*)\)/.exec(text)?.[1] ?? "").matchAll(/\w+/g)].map(([name]) => name);
   const filled = demanded.map((name) => [name, valueFor(name)]);
-  const env = {...process.env, ...releases, ...Object.fromEntries(filled), CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.10"};
+  const env = {...process.env, ...releases, ...Object.fromEntries(filled), ...given};
   return {folder, env};
 }
 
 /** A cluster of its name, made by the real clusterctl and kubectl, as the API server has it. */
-async function madeCluster(provider: ShippingProvider): Promise<Manifest[]> {
+async function madeCluster(provider: ShippingProvider, size = "cluster"): Promise<Manifest[]> {
   const {folder, env} = prepared(provider);
   const namespace = "fleet-clusters";
   await server.api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: namespace}});
   const written = join(folder, "cluster.yaml");
   const kubectl = join(folder, "kubectl");
   const program = `${await buildProgram("kubectl")} --kubeconfig=${server.kubeconfig("admin")}`;
-  writeFileSync(kubectl, `#!/usr/bin/env bash\nexec ${program} "$@"\n`, {mode: 0o755});
+  const hosts = `if [[ $* == *baremetalhosts* ]]; then printf 'available\\n%.0s' {1..20}; exit; fi`; // no operator is here
+  writeFileSync(kubectl, `#!/usr/bin/env bash\n${hosts}\nexec ${program} "$@"\n`, {mode: 0o755});
   const programs = {KUBECTL: kubectl, CLUSTERCTL: await buildProgram("clusterctl")};
   const options = {env: {...env, ...programs, OUT: written}};
-  await promisify(execFile)("bash", [join(folder, "cluster.sh"), provider], options);
+  await promisify(execFile)("bash", [join(folder, "cluster.sh"), `${provider}-${size}`, size], options);
   const objects = parseAllDocuments(readFileSync(written, "utf8")).map((document) => document.toJS() as Manifest);
   for (const object of objects) await server.api.apply(object);
   return objects;
@@ -72,5 +86,36 @@ for (const provider of shippingProviders)
       const objects = await madeCluster(provider);
       expect(objects.filter(({kind}) => kind === "MachineHealthCheck")).toHaveLength(2);
       expected[provider]?.(objects);
+    }
+  );
+
+/** What the template of a machine says of its size, for a control plane and for workers. */
+function sizesOf(provider: ShippingProvider): readonly string[] {
+  const lines = contextOf(provider).plan.bill.filter(({nodes}) => nodes.plan > 0);
+  const most = Math.max(...lines.map(({vcpu}) => vcpu.plan));
+  if (provider === "vsphere") return Array(2).fill(`"numCPUs":${most}`);
+  if (provider === "nutanix") return [`"vcpuSockets":${most}`];
+  return [given.MANAGEMENT_CONTROL_PLANE_TYPE, given.MANAGEMENT_WORKER_TYPE];
+}
+
+for (const provider of shippingProviders.filter((one) => one !== "metal3"))
+  test.skipIf(inject("leftOut"))(
+    `the management cluster of management.sh (${provider}) has the machines of the plan, and serves the metrics of etcd`,
+    async () => {
+      const objects = await madeCluster(provider, "management-cluster");
+      const lines = contextOf(provider).plan.bill.filter(({managementCluster}) => managementCluster);
+      const replicas = ["KubeadmControlPlane", "MachineDeployment"].map(
+        (kind) => JSON.parse(specs(objects, kind)[0] ?? "").replicas
+      );
+      expect(replicas[0] + replicas[1]).toBe(lines.reduce((sum, {nodes}) => sum + nodes.plan, 0));
+      const [plane = ""] = specs(objects, "KubeadmControlPlane");
+      for (const text of ["http://0.0.0.0:2381", "bind-address", "cloud-provider", "quota-backend-bytes"])
+        expect(plane).toContain(text);
+      expect(plane.includes('"taints":[]')).toBe(replicas[1] === 0);
+      const templates = objects.filter(({kind}) => kind.endsWith("MachineTemplate"));
+      const inOrder = templates.toSorted((a, b) => a.metadata.name.localeCompare(b.metadata.name));
+      expect(inOrder.map(({spec}) => JSON.stringify(spec))).toEqual(
+        sizesOf(provider).map((text) => expect.stringContaining(text))
+      );
     }
   );

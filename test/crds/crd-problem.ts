@@ -53,6 +53,8 @@ function strict(schema: unknown): unknown {
   if (typeof schema !== "object" || schema === null) return schema;
   if ("x-kubernetes-int-or-string" in schema) return {type: ["integer", "string"]};
   const own = Object.fromEntries(Object.entries(schema).map(([key, value]) => [key, keyword(key, value)]));
+  const {required = [], properties = {}} = schema as {required?: string[]; properties?: Record<string, object>};
+  own.required = required.filter((name) => !("default" in (properties[name] ?? {}))); // the server fills those in first
   const isOpen = "x-kubernetes-preserve-unknown-fields" in schema || !("properties" in schema);
   return isOpen ? own : {...own, additionalProperties: false};
 }

@@ -27,7 +27,7 @@ spec:
           repoURL: https://git.example.com/fleet.git
           targetRevision: main
           path: "{{.path}}"
-      ((if noTree)):
+      ((if !hasTree)):
         sources:
           - repoURL: https://git.example.com/fleet.git
             targetRevision: main

@@ -2,7 +2,7 @@
 # prometheus. ((if ownNodes: Give its nodes the label node-role.kubernetes.io/observability=, and a
 # taint of that name to keep them free of all else.)) ((if thanos: Its sidecar takes blocks of two hours to the object
 # store, by the Secret thanos-object-store of object-store/secret.yaml, and answers Thanos Query with the
-# certificate thanos-sidecar: both have to be there first. The operator sets the block sizes for that.)) ((if noThanos: A plan of
+# certificate thanos-sidecar: both have to be there first. The operator sets the block sizes for that.)) ((if !thanos: A plan of
 # this size needs no Thanos.))
 
 # Nodes of its own where they have the label, and replicas of a part on different ones. A new volume belongs to root, and

@@ -1,15 +1,16 @@
-# Where workload clusters send their metrics: only who has a certificate of the fleet gets in, and none sends more
+# Where workload clusters send their metrics: only who has a certificate of the writers gets in, and none sends more
 # than ((rate)) requests a second.
 
-# Every cluster sends to one part of Prometheus, by its name: a series must not go to two.
+# Every cluster sends to one part of Prometheus, by its name: a series must not go to two. Certificates last five
+# years: nginx reads its own at its start, and the clusters get theirs when metrics.sh runs.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:
-  name: thanos
+  name: metrics-writers
   namespace: monitoring
 spec:
   ca:
-    secretName: thanos-ca
+    secretName: metrics-writers-ca
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -22,11 +23,12 @@ spec:
     - remote-write
   usages:
     - server auth
+  duration: 43800h
   privateKey:
     rotationPolicy: Always
   issuerRef:
     kind: Issuer
-    name: thanos
+    name: metrics-writers
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -39,11 +41,12 @@ spec:
     - metrics-client
   usages:
     - client auth
+  duration: 43800h
   privateKey:
     rotationPolicy: Always
   issuerRef:
     kind: Issuer
-    name: thanos
+    name: metrics-writers
 ---
 apiVersion: v1
 kind: ConfigMap

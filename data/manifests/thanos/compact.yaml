@@ -1,4 +1,4 @@
-# Thanos compact. Put a version in; the flags are those of ((version)), by its documentation. ((if unpriced: The plan's bill
+# Thanos compact. The flags are those of ((version)), by its documentation. ((if unpriced: The plan's bill
 # has no line for it: set its resources.))
 apiVersion: apps/v1
 kind: StatefulSet
@@ -24,7 +24,7 @@ spec:
         fsGroup: 1001
       containers:
         - name: compact
-          image: quay.io/thanos/thanos:${THANOS_VERSION}
+          image: quay.io/thanos/thanos:((tag))
           args:
             - compact
             - ((flags))

@@ -1,4 +1,4 @@
-# Thanos query. Put a version in; the flags are those of ((version)), by its documentation. ((if unpriced: The plan's bill
+# Thanos query. The flags are those of ((version)), by its documentation. ((if unpriced: The plan's bill
 # has no line for it: set its resources.))
 apiVersion: apps/v1
 kind: Deployment
@@ -23,7 +23,7 @@ spec:
         fsGroup: 1001
       containers:
         - name: query
-          image: quay.io/thanos/thanos:${THANOS_VERSION}
+          image: quay.io/thanos/thanos:((tag))
           args:
             - query
             - ((flags))

@@ -1,4 +1,4 @@
-# Thanos store. Put a version in; the flags are those of ((version)), by its documentation. ((if unpriced: The plan's bill
+# Thanos store. The flags are those of ((version)), by its documentation. ((if unpriced: The plan's bill
 # has no line for it: set its resources.)) ((if shares: Each block of the object store is held by two of the ((replicas)) stores,
 # so that one may be lost.))
 apiVersion: apps/v1
@@ -25,7 +25,7 @@ spec:
         fsGroup: 1001
       containers:
         - name: store
-          image: quay.io/thanos/thanos:${THANOS_VERSION}
+          image: quay.io/thanos/thanos:((tag))
           args:
             - store
             - ((flags))

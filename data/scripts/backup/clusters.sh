@@ -1,4 +1,8 @@
 #!/usr/bin/env bash
+# Saves the objects of all clusters with their Secrets, for clusterctl move --from-directory. The clusters are paused
+# meanwhile: not during an upgrade. Where clusterctl refuses, it tries again for an hour, and ends with 1 if a namespace is
+# not saved. The last 14 backups of each namespace stay (KEEP).
+#
 set -euo pipefail
 
 folder=${1:?"the folder to save the clusters to"}

@@ -1,4 +1,7 @@
 #!/usr/bin/env bash
+# Compares the machines that each cluster has by its objects with the nodes that it runs, and pauses the cluster where they
+# differ or its API server does not answer. For after a restore, while hold-managers.sh keeps the managers from working.
+#
 set -euo pipefail
 shopt -s inherit_errexit
 

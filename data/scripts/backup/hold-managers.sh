@@ -1,4 +1,7 @@
 #!/usr/bin/env bash
+# Keeps the managers of Cluster API from working on clusters: they run and serve their webhooks, but wait for a lease that
+# this script holds. Waits until the API server answers. With release it lets them work.
+#
 set -euo pipefail
 
 kubectl=${KUBECTL:-kubectl}

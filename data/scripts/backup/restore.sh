@@ -1,4 +1,7 @@
 #!/usr/bin/env bash
+# Restores this member of etcd from a snapshot. Run it on every member with the same snapshot and the same MEMBERS, while
+# neither an API server nor etcd runs anywhere: together the members are one new cluster.
+#
 # NAME=node-1 MEMBERS=node-1=https://10.0.0.1:2380,node-2=... restore.sh SNAPSHOT
 set -euo pipefail
 

@@ -1,4 +1,7 @@
 #!/usr/bin/env bash
+# Saves a snapshot of etcd and copies it off the site. Run it on one machine that runs etcd and has etcdctl: by hand before
+# an upgrade, and daily by cron or a timer where etcd has machines of its own.
+#
 set -euo pipefail
 
 certificates=${CERTIFICATES:-/etc/kubernetes/pki/etcd}
@@ -20,10 +23,12 @@ refuse() {
   exit 1
 }
 
+command -v "${ETCDCTL:-etcdctl}" >/dev/null || refuse "etcdctl is not installed here, and kubeadm brings none."
 # Where nothing answers this ends within seconds, and a snapshot would wait for ever.
 if ! status=$(etcd endpoint status -w json); then
   refuse "no etcd answers at $endpoint. Run this on a member of etcd, or set ENDPOINT and CERTIFICATE."
 fi
+umask 077 # a snapshot holds every Secret
 mkdir -p "$folder"
 own=$folder/$(hostname)
 find "$folder" -maxdepth 1 -name "$(hostname)-*.db.partial*" -mmin +60 -delete # of runs that broke off

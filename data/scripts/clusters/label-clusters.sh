@@ -1,4 +1,6 @@
 #!/usr/bin/env bash
+# Labels to select clusters by. They assign no shard: only the namespace does.
+#
 # Labels every Cluster of a namespace, or of all: ./label-clusters.sh REGION TIER OWNER [NAMESPACE]
 set -euo pipefail
 

@@ -1,4 +1,7 @@
 #!/usr/bin/env bash
+# Installs cert-manager, the providers and the inventory by which clusterctl upgrades them, then runs patch-controllers.sh.
+# clusterctl takes the variables of the provider, such as its credentials, from the environment.
+#
 # Installs Cluster API in the current context and tunes it: ./install.sh ((clusterctlVersions))
 # Where it breaks off, run it again: it goes on with what is missing.
 set -euo pipefail

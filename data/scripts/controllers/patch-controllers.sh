@@ -1,8 +1,13 @@
 #!/usr/bin/env bash
-# Patches the managers of Cluster API in the current context; can run again.
+# Flags, requests and placement of the managers of the current context, as the plan has them. clusterctl upgrade sets them
+# back: run it again then.
+#
 set -euo pipefail
 
 kubectl=${KUBECTL:-kubectl}
+# GKE admits pods of this priority outside kube-system only where a quota names it.
+quota='{"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "critical-pods"}, "spec": {"hard": {"pods": "1000"},
+  "scopeSelector": {"matchExpressions": [{"scopeName": "PriorityClass", "operator": "In", "values": ["system-cluster-critical"]}]}}}'
 
 # patch_manager NAMESPACE DEPLOYMENT CONTAINER RESOURCES REPLICAS AFFINITY [FLAG=VALUE...] -- [FLAG=DEFAULT...]
 patch_manager() {
@@ -38,6 +43,9 @@ patch_manager() {
       operations+=",{\"op\":\"add\",\"path\":\"$path/args/-\",\"value\":\"$argument\"}"
     fi
   done
+  "$kubectl" -n "$namespace" apply --server-side -f - <<<"$quota"
   "$kubectl" -n "$namespace" patch deployment "$deployment" --type=json -p "[$operations]"
   "$kubectl" -n "$namespace" rollout status deployment "$deployment" --timeout=5m
 }
+
+((calls))

@@ -1,4 +1,7 @@
 #!/usr/bin/env bash
+# Makes the certificates of an etcd outside the control plane, with openssl: for its members, for the scripts that look
+# after it, and for the API servers. They are good for ten years, and nothing renews them by itself.
+#
 # MEMBERS=etcd-0=https://10.0.0.1:2380,etcd-1=... certificates.sh FOLDER
 # FOLDER/NAME/etc is for the member of that name, FOLDER/control-plane/etc for each control-plane node: copy it to /etc.
 # Keep ca.key: with it a later run adds a member, or makes all certificates anew before they end.
@@ -28,6 +31,7 @@ issue() {
 }
 
 mkdir -p "$folder"
+echo '*' >"$folder/.gitignore"
 echo '*' >"$folder/.gitignore" # keys are not for Git
 if [[ ! -e $folder/ca.crt ]]; then
   sign "$folder/ca" /CN=etcd-ca "basicConstraints=critical,CA:TRUE\nkeyUsage=critical,digitalSignature,keyCertSign\n" \

@@ -1,4 +1,7 @@
 #!/usr/bin/env bash
+# Has systemd run start-member.sh on this machine, now and after each reboot. The members wait for each other: etcd answers
+# once most of them run.
+#
 # NAME=etcd-0 ADDRESS=10.0.0.1 MEMBERS=etcd-0=https://10.0.0.1:2380,etcd-1=... install-member.sh
 # Run it as root beside start-member.sh, whose variables it takes; further flags of etcd can follow. A member that takes
 # the place of another one needs STATE=existing.

@@ -1,4 +1,8 @@
 #!/usr/bin/env bash
+# Health, alarms and a snapshot, then each member whose file has much free space is defragmented, the leader last. Where
+# etcd is out of space (NOSPACE), it compacts first, defragments every member, and disarms the alarm. Runs on a member of
+# etcd, where kubeadm keeps the certificates, or wherever etcdctl reaches all members.
+#
 # ENDPOINTS names members (https://10.0.0.1:2379,...); without it they are asked of the one on this machine.
 # SNAPSHOT is the file for the snapshot; without it the last KEEP of them stay in /var/backups. DRY_RUN=1 only looks.
 set -euo pipefail

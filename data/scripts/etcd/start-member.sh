@@ -1,4 +1,7 @@
 #!/usr/bin/env bash
+# Starts a member of an etcd outside the control plane. Give it the name, address and members in its environment. Only the
+# flags of v3.4 are tested with a real etcd; those of others rest on their sources.
+#
 # Starts an etcd member, and stays with it: install-member.sh has systemd run it. NAME, ADDRESS and MEMBERS
 # (name=https://address:2380, separated by commas) are needed; further flags can follow.
 set -euo pipefail

@@ -1,4 +1,7 @@
 #!/usr/bin/env bash
+# Creates the clusters of the plan in batches. Stops when a batch does not get ready; look at the checks of the rollout in
+# each pause. Run again, it goes on with the first cluster that is not ready.
+#
 # Creates clusters in batches from a template: ./create-clusters.sh TEMPLATE v1.34.0
 # What the template asks for (clusterctl generate yaml --from FILE --list-variables) has to be in the environment.
 # An address that each cluster has for itself comes from address_of below.

@@ -1,4 +1,6 @@
 #!/usr/bin/env bash
+# The sidecar without the Prometheus operator.
+#
 # Starts a sidecar beside a Prometheus that no operator runs. That Prometheus needs
 # --storage.tsdb.min-block-duration=2h and --storage.tsdb.max-block-duration=2h, so that no block is compacted
 # before it is in the object store.

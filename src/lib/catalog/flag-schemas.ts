@@ -24,7 +24,7 @@ import {
   wholeNumber,
   yesNo
 } from "./read-table.js";
-import {capiComponents, providers} from "./vocabulary.js";
+import {capiComponents, platformIds, providers} from "./vocabulary.js";
 
 /**
  * A flag or field over a span of versions: from `since` on, without `removed`. A flag that went and came back has a
@@ -212,6 +212,7 @@ const classPatch = z.strictObject({
 const upstreamTemplate = z.strictObject({
   /** Before it, the template left the cloud to a provider within Kubernetes. */
   since: version.optional(),
+  later: text.optional(),
   /** What it asks for and nothing else here does. */
   asks: z.array(text),
   /** Its variables that are given a value, or another name. */
@@ -263,7 +264,54 @@ export const providerTemplateRow = z.strictObject({
   patches: z.array(classPatch).default([]),
   upstream: upstreamTemplate.optional(),
   note: text,
+  needs: z.array(text).default([]),
+  later: z.array(text).default([]),
+  tools: z.array(text).default([]),
+  /** Variables of its shell. */
+  asks: z.array(text).default([]),
+  checks: text.optional(),
+  signIn: text.optional(),
+  /** Whether a namespace has what the machines of a cluster are made of, and what is said where none has. */
+  room: z.strictObject({test: text, otherwise: text}).optional(),
+  beforeCluster: text.optional(),
+  /** Of the network plugin, where the one that it finds by itself is too large. */
+  mtu: z.number().optional(),
   manager: managerCredentials.optional()
+});
+
+export const platformSetupRow = z.strictObject({
+  id: oneOf(platformIds),
+  asks: z.array(text).default([]),
+  install: text.optional(),
+  delivery: z.strictObject({file: oneOf(["argo-cd.yaml", "flux.yaml"]), how: text}).optional(),
+  installer: z.strictObject({namespace: text, labels: texts, unread: text, addresses: text, variables: text}).optional()
+});
+
+export const controlPlaneProviderRow = z.strictObject({
+  id: text,
+  name: text,
+  of: text,
+  platforms: texts.default({}),
+  flavor: text.optional(),
+  flavors: texts.default({}),
+  asks: z.array(text).default([]),
+  poolMachines: text.default("$workers"),
+  edit: text.optional(),
+  gate: text.optional(),
+  source: text
+});
+
+const mark = z.boolean().default(false);
+
+export const variableRow = z.strictObject({
+  id: text,
+  about: text,
+  example: text.optional(),
+  find: text.optional(),
+  value: text.optional(),
+  optional: mark,
+  secret: mark,
+  elsewhere: mark
 });
 
 /** A metric of Cluster API's objects by kube-state-metrics, over a span of minor versions; labels are name=path. */

@@ -1,9 +1,9 @@
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
 import {type CheckVersions, checkText} from "../config/check/check.js";
 import type {ConfigVersions} from "../config/context.js";
-import {fileChanges, filesFor} from "../config/files.js";
+import {fileChanges, filesFor, partsIn} from "../config/files.js";
 import {configHeadline, configNotices} from "../config/notices.js";
-import {partNames, partsIn} from "../config/parts.js";
+import {partNames} from "../config/parts.js";
 import {type ChosenVersions, chosenComponents, readVersion, versionsFor} from "../config/versions.js";
 import {changesText, checkedText, configText} from "../export/terminal.js";
 import {plan} from "../plan/plan.js";
@@ -33,7 +33,7 @@ export async function config(
   if (diff !== undefined) {
     const before = await reading(`--diff ${diff}`, () => io.folder(diff));
     if (!before.size) throw new Error(`--diff ${diff}: holds no configuration`);
-    const changes = fileChanges(before, filesFor(context, [...wanted, ...partsIn([...before.keys()])]));
+    const changes = fileChanges(before, filesFor(context, [...wanted, ...partsIn(new Set(before.keys()), context)]));
     return command.format === "json"
       ? json({schema: "headroom.config-diff/1", changes})
       : {output: `${changesText(changes)}\n`, over: ""};

@@ -21,6 +21,15 @@ export function configFile({path, text, about, values = []}: NewFile): ConfigFil
   return {path, language: languages[ending], text, about, values};
 }
 
+/** Several files of manifests as one. */
+export const joinedFile = (path: string, about: string, files: readonly ConfigFile[]) =>
+  configFile({
+    path,
+    about,
+    text: files.map(({text}) => text).join("---\n"),
+    values: files.flatMap(({values}) => values)
+  });
+
 /** A script of data/scripts, with the values of the plan in the lines that begin with their names. */
 export function withPlanned(script: string, values: Readonly<Record<string, string | number>>): string {
   return Object.entries(values).reduce((text, [name, value]) => {

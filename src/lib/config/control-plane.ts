@@ -4,11 +4,10 @@ import type {Metric} from "../catalog/vocabulary.js";
 import {ruleValue} from "../model/rows.js";
 import {inNumbers} from "../model/value.js";
 import type {Target} from "../sizing/targets.js";
-import {bashList, type ConfigFile, type ConfigValue, configFile, plannedValue, withPlanned} from "./config-file.js";
+import {bashList, type ConfigFile, type ConfigValue, configFile, plannedValue} from "./config-file.js";
 import {
   type ConfigContext,
   ETCD_METRICS_PORT,
-  type FleetContext,
   hasStackedEtcd,
   managerNamespace,
   memberHosts,
@@ -19,63 +18,29 @@ import {likelyCalls} from "./controllers/settings.js";
 import {argumentOf, changedOf, defaultOf, setting} from "./flags.js";
 import {instancesOf, type ShippedManager, shippedManagers} from "./providers.js";
 import {newestApiVersion} from "./versions.js";
-import {manifestFile, settingsOf, toYaml} from "./yaml.js";
+import {manifestFile, scriptFile, settingsOf, toYaml} from "./yaml.js";
 
 /** What sets up the members of an etcd outside the control plane. */
 export function etcdFiles(context: ConfigContext): ConfigFile[] {
-  return [memberScript(context), etcdCertificates(context), etcdUnit(context)];
-}
-
-function memberScript(context: ConfigContext): ConfigFile {
   const values = etcdSettings(context);
-  const flags = changedOf(values).map(argumentOf);
-  const evidence =
-    context.versions.etcd === "v3.4"
-      ? ""
-      : " The flags rest on the catalogue's evidence: only those of v3.4 are tested with a real etcd.";
-  return configFile({
-    path: "etcd/start-member.sh",
-    text: withPlanned(context.tables.scripts["etcd/start-member.sh"], {flags: bashList(flags)}),
-    about: `Starts a member of an etcd outside the control plane, ${context.versions.etcd}. Give it the name, address and members in its environment.${evidence}`,
-    values
-  });
+  const planned = {flags: bashList(changedOf(values).map(argumentOf))};
+  return [
+    scriptFile("etcd/start-member.sh", context, {planned, values}),
+    scriptFile("etcd/certificates.sh", context),
+    scriptFile("etcd/install-member.sh", context),
+    etcdMaintenance(context)
+  ];
 }
-
-/** Under the names and paths that kubeadm gives to those of its own etcd: kubeadm, phases/certs/certlist.go. */
-const etcdCertificates = ({tables}: ConfigContext) =>
-  configFile({
-    path: "etcd/certificates.sh",
-    text: tables.scripts["etcd/certificates.sh"],
-    about:
-      "Makes the certificates of an etcd outside the control plane, with openssl: for its members, for the scripts that look after it, and for the API servers. They are good for ten years, and nothing renews them by itself."
-  });
-
-const etcdUnit = ({tables}: ConfigContext) =>
-  configFile({
-    path: "etcd/install-member.sh",
-    text: tables.scripts["etcd/install-member.sh"],
-    about:
-      "Has systemd run start-member.sh on this machine, now and after each reboot. The members wait for each other: etcd answers once most of them run."
-  });
 
 /** The guide's script, with certificates; where etcd is out of space, what its manual says: etcd, maintenance. */
-export function etcdMaintenance(context: FleetContext): ConfigFile {
+export function etcdMaintenance(context: ConfigContext): ConfigFile {
   const rule = (id: string) => configRuleRow(context, id);
   const [share, free, pause] = [rule("defrag-free-share"), rule("defrag-free-mb"), rule("maintenance-pause")];
   const values = [share, free, pause].map(({label: name, value, unit, why, source}) =>
     plannedValue({name, component: "etcd", value: `${value} ${unit}`, why, source})
   );
-  return configFile({
-    path: "etcd/maintain.sh",
-    text: withPlanned(context.tables.scripts["etcd/maintain.sh"], {
-      free_share: share.value,
-      free_bytes: free.value * 1e6,
-      pause: `\${PAUSE:-${pause.value}}`
-    }),
-    about:
-      "Health, alarms and a snapshot, then each member whose file has much free space is defragmented, the leader last. Where etcd is out of space (NOSPACE), it compacts first, defragments every member, and disarms the alarm. Runs on a member of etcd, where kubeadm keeps the certificates, or wherever etcdctl reaches all members.",
-    values
-  });
+  const planned = {free_share: share.value, free_bytes: free.value * 1e6, pause: `\${PAUSE:-${pause.value}}`};
+  return scriptFile("etcd/maintain.sh", context, {planned, values});
 }
 
 const BYTES_PER_GIB = 1_073_741_824;
@@ -131,39 +96,40 @@ function stackedEtcdSettings(context: ConfigContext): ConfigValue[] {
   return [...own, ...settingsOf("etcd", context, {port: ETCD_METRICS_PORT})];
 }
 
-export function kubeadmFiles(context: ConfigContext): ConfigFile[] {
+export function kubeadmFile(etcd: "stacked" | "external", context: ConfigContext): ConfigFile {
   const {plan, tables, versions} = context;
-  const hosts = memberHosts(context, plan.ladder.largestManagementCluster);
-  const endpoints = hosts.map((host) => `https://${host}:2379`);
-  const external = [...settingsOf("kubeadm", context, {endpoints: String(endpoints)}), ...programSettings(context)];
+  const endpoints = memberHosts(context, plan.ladder.largestManagementCluster).map((host) => `https://${host}:2379`);
+  const values =
+    etcd === "stacked"
+      ? stackedSettings(context)
+      : [...settingsOf("kubeadm", context, {endpoints: String(endpoints)}), ...programSettings(context)];
   const api = newestApiVersion(tables, "kubeadm", versions.kubernetes);
-  const placesOf = (values: readonly ConfigValue[]) => ({
+  const places = {
+    ...extraArguments(values, api !== "kubeadm.k8s.io/v1beta3"),
     api,
+    endpoints,
     kubernetes: versions.kubernetes,
-    etcd: argumentsOf("etcd", values, api),
-    apiServer: argumentsOf("kube-apiserver", values, api),
-    controllerManager: argumentsOf("kube-controller-manager", values, api),
-    scheduler: argumentsOf("kube-scheduler", values, api)
-  });
-  const stacked = stackedSettings(context);
-  const planned = hasStackedEtcd(context);
-  return [
-    manifestFile("kubeadm/stacked-etcd.yaml", context, {places: {...placesOf(stacked), planned}, values: stacked}),
-    manifestFile("kubeadm/external-etcd.yaml", context, {
-      places: {...placesOf(external), planned: !planned, endpoints},
-      values: external
-    })
-  ];
+    planned: hasStackedEtcd(context) === (etcd === "stacked")
+  };
+  return manifestFile(`kubeadm/${etcd}-etcd.yaml`, context, {places, values});
 }
 
-/** Extra arguments in the form of the API version: a list from v1beta4 on, a map before. */
-function argumentsOf(component: ConfigValue["component"], values: readonly ConfigValue[], api: string) {
-  const own = changedOf(values).filter((value) => value.component === component);
-  const pairs = own.map(({name, value}) => ({name: name.replace(/^--/, ""), value: String(value)}));
-  return api === "kubeadm.k8s.io/v1beta3" ? Object.fromEntries(pairs.map(({name, value}) => [name, value])) : pairs;
+/** Of each program that kubeadm runs: lists in newer API versions, maps before. */
+export function extraArguments(values: readonly ConfigValue[], asLists: boolean, ofControllerManager: object = {}) {
+  const of = (component: keyof typeof programs, others: object = {}) => {
+    const own = changedOf(values).filter((value) => value.component === component);
+    const pairs = [...Object.entries(others), ...own.map(({name, value}) => [name.replace(/^--/, ""), String(value)])];
+    return asLists ? pairs.map(([name, value]) => ({name, value})) : Object.fromEntries(pairs);
+  };
+  return {
+    etcd: of("etcd"),
+    apiServer: of("kube-apiserver"),
+    controllerManager: of("kube-controller-manager", ofControllerManager),
+    scheduler: of("kube-scheduler")
+  };
 }
 
-function stackedSettings(context: ConfigContext): ConfigValue[] {
+export function stackedSettings(context: ConfigContext): ConfigValue[] {
   return [...stackedEtcdSettings(context), ...programSettings(context)];
 }
 

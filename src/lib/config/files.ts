@@ -2,96 +2,137 @@ import {formatLink, withPageParameters} from "../scenario/link.js";
 import {usesThanos} from "../sizing/figures.js";
 import {formatCount} from "../text/format.js";
 import {backupFiles} from "./backup.js";
-import {chosenFiles} from "./chosen.js";
+import {bootstrapFiles} from "./bootstrap.js";
 import {addonFiles} from "./clusters/addons.js";
 import {clusterClassFiles} from "./clusters/cluster-class.js";
-import {clusterLabels, scaleTest} from "./clusters/creation.js";
-import {clusterTemplates, sharedFiles, upstreamFiles} from "./clusters/templates.js";
-import type {ConfigFile} from "./config-file.js";
-import type {ConfigContext, FleetContext} from "./context.js";
-import {apfFile, etcdFiles, etcdMaintenance, kubeadmFiles, kubeadmPatches, schedulerFile} from "./control-plane.js";
-import {controllerFiles} from "./controllers/install.js";
-import {gitopsFiles} from "./gitops.js";
-import {prometheusRule} from "./monitoring/alerts.js";
-import {dashboardFile} from "./monitoring/dashboard.js";
-import {stackValues, stateMetricsFiles} from "./monitoring/kube-state-metrics.js";
+import {scaleTest} from "./clusters/creation.js";
 import {
-  componentMonitors,
-  etcdMetricsFiles,
-  monitorFiles,
-  prometheusFiles,
-  workloadMetricsFiles
-} from "./monitoring/prometheus.js";
-import {hasNoKeys, thanosFiles} from "./monitoring/thanos.js";
+  clusterTemplates,
+  sharedFiles,
+  sizesOfOurs,
+  upstreamFiles,
+  upstreamVariables,
+  withCredentials
+} from "./clusters/templates.js";
+import type {ConfigFile} from "./config-file.js";
+import {
+  type ConfigContext,
+  clusterNamespaces,
+  type FleetContext,
+  hasOwnEtcd,
+  hasStackedEtcd,
+  installerOf,
+  platformSetupOf
+} from "./context.js";
+import {apfFile, etcdFiles, etcdMaintenance, kubeadmFile, kubeadmPatches, schedulerFile} from "./control-plane.js";
+import {kustomizeFiles, operatorProviders, patchScript} from "./controllers/install.js";
+import {shardFiles} from "./controllers/kustomize.js";
+import {tunedManagers} from "./controllers/settings.js";
+import {deliveryFile, gitopsFiles} from "./gitops.js";
+import {managementObjects, monitoringFiles, monitoringTree, stackFiles} from "./monitoring/objects.js";
+import {etcdMetricsFiles, prometheusFiles, workloadMetricsFiles} from "./monitoring/prometheus.js";
+import {hasNoKeys, thanosFiles, thanosTree} from "./monitoring/thanos.js";
+import {type PartName, parts} from "./parts.js";
 import {makesClusters} from "./providers.js";
-import {readme, shortReadme} from "./readme.js";
+import {readme} from "./readme.js";
+import {setupScripts} from "./setup.js";
 import {formatVersions} from "./versions.js";
-import {manifestFile} from "./yaml.js";
+import {manifestFile, scriptFile} from "./yaml.js";
 
-/** All that there is for a plan, every way of doing a thing. */
-export function everyFile(context: FleetContext): ConfigFile[] {
-  const files = [...configFiles(context), ...fleetFiles(context)];
-  return [readme(files, context), ...files.map((file) => withHeader(file, context))];
-}
+type Writer = (context: FleetContext) => ConfigFile[];
 
-/** The chosen way alone, with the parts that somebody names; "all" are those of everyFile(). */
-export function filesFor(context: FleetContext, wanted: readonly string[] = []): ConfigFile[] {
-  if (wanted.includes("all")) return everyFile(context);
-  const files = chosenFiles([...configFiles(context), ...fleetFiles(context)], wanted, context);
-  return [shortReadme(files, context), ...files.map((file) => withHeader(file, context))];
-}
-
-export function configFiles(context: ConfigContext): ConfigFile[] {
-  return [
-    ...controllerFiles(context),
-    clusterLabels(context),
-    apfFile(context),
-    ...(context.plan.scenario.managedControlPlane ? [] : controlPlaneFiles(context))
-  ];
-}
+const isSharded = ({plan}: FleetContext) => plan.management.shards > 1;
 
 /** What only who runs a control plane can set: a cloud sets it itself. */
-function controlPlaneFiles(context: ConfigContext): ConfigFile[] {
-  return [...kubeadmFiles(context), ...etcdFiles(context), ...kubeadmPatches(context), schedulerFile(context)];
-}
+const ofControlPlane =
+  (write: Writer): Writer =>
+  (context) =>
+    context.plan.scenario.managedControlPlane ? [] : write(context);
 
-export function fleetFiles(context: FleetContext): ConfigFile[] {
-  return [
-    ...monitoringFiles(context),
-    ...clusterTemplates(context),
-    ...sharedFiles(context),
-    ...upstreamFiles(context),
-    ...addonFiles(context),
-    ...clusterClassFiles(context),
-    ...gitopsFiles(context, usesThanos(context.plan) && hasNoKeys(context)),
-    ...etcdMetricsFiles(context),
-    ...prometheusFiles(context),
-    ...thanosFiles(context),
-    ...workloadMetricsFiles(context),
-    ...backupFiles(context),
-    ...(context.plan.scenario.managedControlPlane ? [] : [etcdMaintenance(context)]),
+const writers: Readonly<Record<PartName, Writer>> = {
+  bootstrap: bootstrapFiles,
+  "external-etcd": ofControlPlane((context) => [
+    kubeadmFile("external", context),
+    ...etcdFiles(context),
+    ...etcdMetricsFiles(context)
+  ]),
+  kubeadm: ofControlPlane((context) => [kubeadmFile("stacked", context)]),
+  patches: ofControlPlane((context) => [
+    ...kubeadmPatches(context),
+    schedulerFile(context),
+    etcdMaintenance(context),
+    manifestFile("backup/encryption.yaml", context)
+  ]),
+  priority: (context) => [apfFile(context)],
+  thanos: (context) => [...thanosFiles(context), ...workloadMetricsFiles(context)],
+  shards: (context) => (isSharded(context) ? shardFiles(tunedManagers(context), context) : []),
+  kustomize: kustomizeFiles,
+  operator: (context) => (isSharded(context) ? [] : [operatorProviders(context)]),
+  templates: (context) => [
+    ...clusterFiles(context),
+    ...withCredentials(clusterTemplates(context), context),
+    ...upstreamVariables(context)
+  ],
+  clusterclass: (context) => withCredentials(clusterClassFiles(context), context),
+  "scale-test": (context) => [
+    scriptFile("clusters/label-clusters.sh", context),
     ...(makesClusters(context) ? [scaleTest(context)] : [])
+  ],
+  velero: (context) => [
+    manifestFile("backup/velero-schedule.yaml", context, {places: {namespaces: clusterNamespaces(context)}})
+  ],
+  gitops: (context) => [
+    ...gitopsFiles(context, usesThanos(context.plan) && hasNoKeys(context)),
+    monitoringTree(context),
+    ...prometheusFiles(context), // without their sidecars, which the tree names
+    ...thanosTree(context)
+  ],
+  monitors: (context) => [...monitoringFiles(context), ...(installerOf(context) ? stackFiles(context) : [])]
+};
+
+const clusterFiles: Writer = (context) => [
+  ...withCredentials(clusterTemplates(context, sizesOfOurs(context)), context),
+  ...sharedFiles(context),
+  ...upstreamFiles(context),
+  ...addonFiles(context)
+];
+
+/** What the plan takes beside the README and the scripts that apply it. An installer brings most of it itself. */
+function plannedFiles(context: FleetContext): ConfigFile[] {
+  if (installerOf(context)) return [managementObjects(context), ...backupFiles(context)];
+  const delivery = platformSetupOf(context)?.delivery?.file;
+  return [
+    managementObjects(context),
+    ...(isSharded(context) ? [...kustomizeFiles(context), ...writers.shards(context)] : [patchScript(context)]),
+    ...(hasOwnEtcd(context) ? writers["external-etcd"](context) : []),
+    ...(hasStackedEtcd(context) ? writers.kubeadm(context) : []),
+    ...stackFiles(context),
+    ...writers.thanos(context),
+    ...clusterFiles(context),
+    ...(delivery ? [deliveryFile(delivery, context)] : []),
+    ...backupFiles(context)
   ];
 }
 
-function monitoringFiles(context: FleetContext): ConfigFile[] {
-  const files = [
-    manifestFile("monitoring/namespace.yaml", context),
-    prometheusRule(context),
-    ...monitorFiles(context),
-    componentMonitors(context),
-    manifestFile("monitoring/prometheus-access.yaml", context),
-    ...stateMetricsFiles(context),
-    manifestFile("monitoring/alertmanager.yaml", context)
+/** What a plan needs, and the parts that somebody names. Of two files with one path the later counts. */
+export function filesFor(context: FleetContext, wanted: readonly string[] = []): ConfigFile[] {
+  const added = parts.map(({name}) => name).filter((name) => wanted.includes(name) || wanted.includes("all"));
+  const planned = plannedFiles(context);
+  const all = [
+    ...setupScripts(planned, added, context),
+    ...planned,
+    ...added.flatMap((name) => writers[name](context))
   ];
-  const resources = files.map(({path}) => path.slice(path.indexOf("/") + 1));
-  return [
-    ...files,
-    manifestFile("alerting/routing.yaml", context),
-    dashboardFile(context),
-    stackValues(context),
-    manifestFile("monitoring/kustomization.yaml", context, {places: {resources}})
-  ];
+  const files = new Map(all.map((file) => [file.path, file]));
+  return [readme(new Set(files.keys()), context), ...[...files.values()].map((file) => withHeader(file, context))];
+}
+
+/** The parts that a folder was written with, each by most of its files: some belong to two parts. */
+export function partsIn(paths: ReadonlySet<string>, context: FleetContext): PartName[] {
+  const planned = new Set(plannedFiles(context).map(({path}) => path));
+  const more = (name: PartName) => writers[name](context).filter(({path}) => !planned.has(path));
+  const isThere = (files: readonly ConfigFile[]) => 2 * files.filter(({path}) => paths.has(path)).length > files.length;
+  return parts.map(({name}) => name).filter((name) => isThere(more(name)));
 }
 
 const WIDTH = 116;

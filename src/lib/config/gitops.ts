@@ -1,5 +1,5 @@
 import {usesThanos} from "../sizing/figures.js";
-import {type ConfigFile, configFile} from "./config-file.js";
+import {type ConfigFile, configFile, joinedFile} from "./config-file.js";
 import {
   CLUSTER_LABEL,
   clusterNamespaces,
@@ -9,17 +9,15 @@ import {
   type Site,
   sitesOf
 } from "./context.js";
-import {kustomizationText, manifestFile, manifestText, objectsOf, toYaml} from "./yaml.js";
+import {kustomizationText, manifestFile, objectsOf, toYaml} from "./yaml.js";
 
-/** By the chosen way Argo CD runs in a management cluster, and a single one is its own, which it calls so. */
-function placesOf({plan}: FleetContext, hasTree: boolean) {
-  const sites = sitesOf(plan);
-  const isOwn = !hasTree && sites.length === 1;
-  return {
-    sites: sites.map(({id, regionSlug, path}) => ({name: isOwn ? "in-cluster" : id, region: regionSlug, path})),
-    hasTree,
-    noTree: !hasTree
-  };
+/** Without the tree Argo CD runs in a management cluster, and a single one is its own, which it calls so. */
+function argoFiles(context: FleetContext, hasTree: boolean): ConfigFile[] {
+  const all = sitesOf(context.plan);
+  const isOwn = !hasTree && all.length === 1;
+  const sites = all.map(({id, regionSlug, path}) => ({name: isOwn ? "in-cluster" : id, region: regionSlug, path}));
+  const names = ["argo-cd/project.yaml", "argo-cd/application-set.yaml"] as const;
+  return names.map((name) => manifestFile(name, context, {places: {sites, hasTree}}));
 }
 
 /**
@@ -29,10 +27,8 @@ function placesOf({plan}: FleetContext, hasTree: boolean) {
  */
 export function gitopsFiles(context: FleetContext, isInRepository: boolean): ConfigFile[] {
   const shared = ["../priority", "../monitoring", ...(isInRepository ? ["../object-store"] : [])];
-  const places = placesOf(context, true);
   return [
-    manifestFile("argo-cd/project.yaml", context, {places}),
-    manifestFile("argo-cd/application-set.yaml", context, {places}),
+    ...argoFiles(context, true),
     kustomization("priority", ["cluster-api.yaml"], "Priority of Cluster API in the API server."),
     kustomization("policies", shared, "What every management cluster gets."),
     ...sitesOf(context.plan).flatMap((site) => siteFiles(site, context))
@@ -64,20 +60,12 @@ function kustomization(folder: string, resources: readonly string[], about: stri
   return configFile({path: `${folder}/kustomization.yaml`, text, about});
 }
 
-/** The chosen way by Argo CD: a project, and an Application for each management cluster. */
-export function argocd(context: FleetContext): ConfigFile {
-  const names = ["argo-cd/project.yaml", "argo-cd/application-set.yaml"] as const;
-  return configFile({
-    path: "argo-cd.yaml",
-    text: names.map((name) => manifestText(name, context, placesOf(context, false))).join("---\n"),
-    about:
-      "Has Argo CD apply management/ and the folder of each management cluster. Put the address of your repository in, and run kubectl apply -f argo-cd.yaml. Argo CD has to know each of several clusters by its name: argocd cluster add CONTEXT --name mc2. Nothing is pruned by itself: a Cluster object that vanishes takes its machines along."
-  });
-}
-
-/** The chosen way by Flux, for each management cluster by its name. */
-export function flux(context: FleetContext): ConfigFile {
+/** What has Argo CD or Flux apply management/ and the folder of each management cluster. */
+export function deliveryFile(path: "argo-cd.yaml" | "flux.yaml", context: FleetContext): ConfigFile {
   const sites = sitesOf(context.plan).map(({id, path}) => ({name: id, path}));
-  const folders = [{name: "management", path: "management"}, ...sites];
-  return manifestFile("flux.yaml", context, {places: {folders}});
+  if (path === "flux.yaml")
+    return manifestFile(path, context, {places: {folders: [{name: "management", path: "management"}, ...sites]}});
+  const about =
+    "Has Argo CD apply management/ and the folder of each management cluster. Put the address of your repository in, and run kubectl apply -f argo-cd.yaml. Argo CD has to know each of several clusters by its name: argocd cluster add CONTEXT --name mc2. Nothing is pruned by itself: a Cluster object that vanishes takes its machines along.";
+  return joinedFile(path, about, argoFiles(context, false));
 }

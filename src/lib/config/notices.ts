@@ -73,21 +73,21 @@ function several({plan}: ConfigContext): ConfigNotice[] {
   return [{level: "note", code: "largest", message}];
 }
 
-function pools({plan}: ConfigContext): ConfigNotice[] {
-  if (!hasTemplates(plan) || !plan.demand.managementClusters.some(({pools}) => pools)) return [];
+function pools(context: ConfigContext): ConfigNotice[] {
+  if (!hasTemplates(context) || !context.plan.demand.managementClusters.some(({pools}) => pools)) return [];
   const message =
     "The plan counts workers in machine pools, but the templates of clusters make MachineDeployments: take the provider's own templates of machine pools for the workers.";
   return [{level: "note", code: "no-pool-templates", message}];
 }
 
-function controlPlanesElsewhere({plan}: ConfigContext): ConfigNotice[] {
-  const {own, without} = controlPlanesOf(plan.scenario);
+function controlPlanesElsewhere(context: ConfigContext): ConfigNotice[] {
+  const {own, without} = controlPlanesOf(context.plan.scenario);
   if (!without) return [];
   const ofClass = own
     ? "the ClusterClass is for the other clusters alone"
     : "there is no ClusterClass, as it would make control planes of machines";
   const code = "control-planes-elsewhere";
-  const other = controlPlaneProviderOf(plan);
+  const other = controlPlaneProviderOf(context);
   if (!other) {
     const message = `Clusters without control-plane machines need a control plane provider such as Kamaji: their templates leave its kind for you to name (CONTROL_PLANE_KIND, such as KamajiControlPlane), and ${ofClass}.`;
     return [{level: "note", code, message, source: "kamaji"}];

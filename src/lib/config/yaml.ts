@@ -1,8 +1,8 @@
 import {Document, isNode, isPair, isScalar, Scalar, visit} from "yaml";
 import {type ConfigComponent, configRuleRow} from "../catalog/flags.js";
-import type {ConfigTables, manifestNames} from "../catalog/tables.js";
+import type {ConfigTables, manifestNames, scriptNames} from "../catalog/tables.js";
 import {hasReached} from "../catalog/versions.js";
-import {type ConfigFile, type ConfigValue, configFile} from "./config-file.js";
+import {type ConfigFile, type ConfigValue, configFile, withPlanned} from "./config-file.js";
 import type {ConfigContext} from "./context.js";
 import {setting} from "./flags.js";
 
@@ -55,23 +55,38 @@ export function kustomizationText(fields: {readonly resources: readonly string[]
 type ManifestName = (typeof manifestNames)[number];
 export type Places = Readonly<Record<string, unknown>>;
 
-interface FromManifest extends Partial<Pick<ConfigFile, "path" | "values">> {
+interface Filling extends Partial<Pick<ConfigFile, "path" | "values">> {
   readonly places?: Places;
 }
 
+type Source = Pick<ConfigContext, "tables" | "labels">;
+
 /** A file of data/manifests with the values of the plan in its places. */
-export function manifestFile(
-  name: ManifestName,
-  context: Pick<ConfigContext, "tables">,
-  {path = name, places = {}, values = []}: FromManifest = {}
-): ConfigFile {
-  const about = String(filledIn(context.tables.manifests[name].about, places));
-  const text = manifestText(name, context, places);
-  return configFile({path, text, about: about.replace(/\s+/g, " ").trim(), values});
+export function manifestFile(name: ManifestName, context: Source, filling: Filling = {}): ConfigFile {
+  const {path = name, places = {}, values = []} = filling;
+  const about = aboutText(context.tables.manifests[name].about, places);
+  return configFile({path, text: manifestText(name, context, places), about, values});
 }
 
-export const manifestText = (name: ManifestName, {tables}: Pick<ConfigContext, "tables">, places: Places): string =>
-  templateYaml(filledIn(tables.manifests[name].documents, places) as object[]);
+export function manifestText(name: ManifestName, {tables, labels}: Source, places: Places): string {
+  const objects = filledIn(tables.manifests[name].documents, places) as {metadata?: {labels?: object}}[];
+  const labelled = (one: (typeof objects)[number]) => ({...one.metadata, labels: {...one.metadata?.labels, ...labels}});
+  return templateYaml(labels ? objects.map((one) => ({...one, metadata: labelled(one)})) : objects);
+}
+
+const aboutText = (comment: string, places: Places) => String(filledIn(comment, places)).replace(/\s+/g, " ").trim();
+
+/** A script of data/scripts, whose first comment says what it is. `planned` are values of its variables. */
+export function scriptFile(
+  name: (typeof scriptNames)[number],
+  {tables}: Source,
+  {path = name, places, planned = {}, values = []}: Filling & {planned?: Parameters<typeof withPlanned>[1]} = {}
+): ConfigFile {
+  const [, first = "", comment = "", rest = ""] =
+    /^(#!.*\n)?((?:# .*\n)+)#\n([\s\S]*)/.exec(tables.scripts[name]) ?? [];
+  const text = withPlanned(first + (places ? filledText(rest, places) : rest), planned);
+  return configFile({path, text, about: aboutText(comment.replace(/^# /gm, ""), places ?? {}), values});
+}
 
 /** Objects of data/flags/objects.yaml with the values of the plan in their places. */
 export function objectsOf({objects}: Pick<ConfigTables, "objects">, id: string, places: Places): object[] {
@@ -99,14 +114,14 @@ export function settingsOf(component: ConfigComponent, context: ConfigContext, p
 
 const PLACE = /\(\((\w+)\)\)/g;
 const ALONE = /^\(\(\w+\)\)$/;
-const CONDITION = /^\(\((if|since|before) ([\w.]+)\)\)$/;
+const CONDITION = /^\(\((if|since|before) (!?[\w.]+)\)\)$/;
 const EACH = /^\(\(each (\w+)\)\)$/;
-const PHRASE = /\(\(if (\w+): (.*?)\)\)/gs;
+const PHRASE = /\(\(if (!?\w+): (.*?)\)\)/gs;
 
 /**
  * ((name)) stands for a value: a list joins the one around it, and a field without value goes. What stands below
  * ((if name)) belongs to the object around it where that value holds, and goes otherwise; so does text in
- * ((if name: text)), and what stands below ((since v1.8)) or ((before v1.8)), by the version among the places. Fields
+ * ((if name: text)), with !name where it does not hold, and what stands below ((since v1.8)) or ((before v1.8)), by the version among the places. Fields
  * below << belong there always. An item below ((each name)) is there for each of that list, with its fields as places.
  */
 export function filledIn(template: unknown, places: Places): unknown {
@@ -151,12 +166,12 @@ export function filledText(template: string, places: Places): string {
   };
   const linesOf = (part: string) =>
     part.split("\n").flatMap((line) => (stands(line) ? (inPlaces(line.replace(GUARD, ""), places) ?? []) : []));
-  const parts = template.split(/^(?=(?:\(\(if \w+\)\) )?##+ )/m).filter(stands);
+  const parts = template.split(/^(?=(?:\(\(if !?\w+\)\) )?##+ )/m).filter(stands);
   const text = parts.map((part) => linesOf(part).join("\n")).join("");
   return `${text.replace(/\n{3,}/g, "\n\n").trimEnd()}\n`;
 }
 
-const GUARD = /^\(\(if (\w+)\)\) /;
+const GUARD = /^\(\(if (!?\w+)\)\) /;
 
 function inPlaces(text: string, places: Places): unknown {
   const [whole, name = ""] = [...text.matchAll(PLACE)][0] ?? [];
@@ -167,6 +182,10 @@ function inPlaces(text: string, places: Places): unknown {
 }
 
 function placeValue(name: string, places: Places): unknown {
+  if (name.startsWith("!")) return !placeValue(name.slice(1), places);
   if (!Object.hasOwn(places, name)) throw new Error(`no value for ((${name}))`);
   return places[name];
 }
+
+/** The names in a text that clusterctl or envsubst fills in. */
+export const namesIn = (text: string) => [...text.matchAll(/\$\{([A-Z][A-Z0-9_]+)\}/g)].map(([, name = ""]) => name);

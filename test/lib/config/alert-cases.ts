@@ -46,6 +46,11 @@ const quota = (total: number): readonly Series[] => [
 const created = (count: number, at: number): readonly Series[] =>
   Array.from({length: count}, (_, index) => [`capi_cluster_created{name="c${index}"}`, always(at)]);
 
+const snapshot = (metric: string, at: number): Series => [
+  `kube_cronjob_${metric}{namespace="kube-system", cronjob="etcd-snapshot"}`,
+  always(at)
+];
+
 const leader = (...instances: readonly number[]): readonly Series[] =>
   instances.map((value, index) => [
     `leader_election_master_status{namespace="capi-system", name="controller-leader-election-capi", pod="p${index}"}`,
@@ -209,6 +214,16 @@ export const alertCases: Readonly<Record<string, AlertCase>> = {
     ]
   },
   "api-errors": {fires: () => requests(100), silent: () => requests(10)},
+  "etcd-unread": {
+    fires: () => [['up{job="etcd"}', always(0)]],
+    silent: () => [['etcd_server_has_leader{instance="a"}', always(1)]]
+  },
+  "etcd-snapshot-old": {
+    fires: (bound) => [snapshot("created", -9 * DAY), snapshot("status_last_successful_time", -bound)],
+    firesToo: (bound) => [snapshot("created", -bound)], // it has never worked
+    silent: () => [snapshot("created", -9 * DAY), snapshot("status_last_successful_time", NOW - DAY)],
+    silentToo: () => [snapshot("created", 0)]
+  },
   "scheduler-gone": gauge(
     'kube_lease_renew_time{lease="kube-scheduler"}',
     () => 0,

@@ -3,7 +3,7 @@ import {parseAllDocuments} from "yaml";
 import {clusterClassFiles} from "../../../src/lib/config/clusters/cluster-class.js";
 import {clusterSizes} from "../../../src/lib/config/clusters/sizes.js";
 import {clusterTemplates} from "../../../src/lib/config/clusters/templates.js";
-import {everyFile} from "../../../src/lib/config/files.js";
+import {filesFor} from "../../../src/lib/config/files.js";
 import {capiVersions, providers} from "../../../src/lib/scenario/fields.js";
 import {everyCase, fleetContextFor} from "../../fleet-context.js";
 
@@ -112,9 +112,9 @@ test("clusterSizes(any plan) never has an even control plane", () => {
 
 const hosted = {clusters: 300, machines: 3_000, controlPlaneMachines: 0} as const;
 const filesOf = (scenario: Parameters<typeof fleetContextFor>[0]) =>
-  new Map(everyFile(fleetContextFor(scenario)).map(({path, text}) => [path, text]));
+  new Map(filesFor(fleetContextFor(scenario)).map(({path, text}) => [path, text]));
 
-test("everyFile(control planes hosted by HyperShift or Kubermatic) has no template, and says who makes the clusters of what", () => {
+test("filesFor(control planes hosted by HyperShift or Kubermatic) has no template, and says who makes the clusters of what", () => {
   for (const [hostedControlPlanes, objects, command] of [
     [
       "hypershift",
@@ -131,30 +131,24 @@ test("everyFile(control planes hosted by HyperShift or Kubermatic) has no templa
     const [notes = "", steps = ""] = readme.split("## Before you begin");
     expect(notes).toContain(objects);
     expect(steps).toContain(`\n${command}`);
-    expect(steps).not.toMatch(/--from clusters|backup\/clusters\.sh FOLDER|CONTROL_PLANE_KIND/);
+    expect([files.has("cluster.sh"), steps.includes("./cluster.sh")]).toEqual([false, false]);
   }
   const classes = [
     {name: "own", clusters: 5, controlPlaneMachines: 3, workers: 2, machineDeployments: 1},
     {name: "hosted", clusters: 5, controlPlaneMachines: 0, workers: 7, machineDeployments: 1}
   ];
   const mixed = filesOf({classes, provider: "openstack", hostedControlPlanes: "hypershift"});
-  expect([...mixed.keys()].filter((path) => path.startsWith("clusters/template"))).toEqual([
-    "clusters/template-own.yaml"
-  ]);
+  expect(mixed.get("variables.sh")).toContain('sizes=(\n  "own 3 2"\n)');
   expect(mixed.get("README.md")).toContain("--node-pool-replicas 7 ");
 });
 
-test("everyFile(control planes that a cloud manages) leaves the template to the provider, whose kinds ours could not name", () => {
+test("filesFor(control planes that a cloud manages) leaves the template to the provider, whose kinds ours could not name", () => {
   const steps = (scenario: Parameters<typeof fleetContextFor>[0]) => {
     const files = filesOf({...hosted, ...scenario});
     expect([...files.keys()].filter((path) => path.startsWith("clusters/template"))).toEqual([]);
-    const readme = files.get("README.md") ?? "";
-    const [, flavor] =
-      /^clusterctl generate cluster first .*--flavor (\S+) --kub.*--target-namespace fleet/m.exec(readme) ?? [];
-    const places = ["export EXP_MACHINE_POOL=true", "controllers/install.sh", "kubectl create namespace", "--flavor"];
-    const order = places.map((text) => readme.indexOf(text));
-    expect([order.includes(-1), order]).toEqual([false, [...order].sort((a, b) => a - b)]);
-    return [flavor, readme.includes("EXP_CAPG_GKE=true")];
+    const variables = files.get("variables.sh") ?? "";
+    expect(variables).toContain("export EXP_MACHINE_POOL=true");
+    return [/--flavor (\S+)/.exec(files.get("cluster.sh") ?? "")?.[1], variables.includes("EXP_CAPG_GKE=true")];
   };
   expect(steps({provider: "aws"})).toEqual(["eks", false]);
   expect(steps({provider: "aws", workersIn: "managed-pools"})).toEqual(["eks-managedmachinepool", false]);

@@ -1,10 +1,10 @@
 import {expect, test} from "vitest";
 import {clusterNamespaces} from "../../../src/lib/config/context.js";
-import {everyFile} from "../../../src/lib/config/files.js";
+import {filesFor} from "../../../src/lib/config/files.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {fleetContextFor} from "../../fleet-context.js";
 
-const namespacesOf = (input: ScenarioInput) => clusterNamespaces(fleetContextFor(input));
+const namespacesOf = (input: ScenarioInput) => clusterNamespaces(fleetContextFor({...input, platform: "argo-cd"}));
 
 test("clusterNamespaces(plan): no more than 1,500 machines in a namespace, as KEP-95 advises", () => {
   expect(namespacesOf({clusters: 60, machines: 1_200})).toEqual(["fleet-clusters"]);
@@ -14,12 +14,9 @@ test("clusterNamespaces(plan): no more than 1,500 machines in a namespace, as KE
   expect(namespacesOf({clusters: 300, layout: "sharded"})).toEqual(["capi-shard-1", "capi-shard-2"]);
 });
 
-test("the README makes each namespace before it puts anything there", () => {
-  const files = everyFile(fleetContextFor({clusters: 900, machines: 18_000}));
-  const readme = files.find(({path}) => path === "README.md")?.text ?? "";
-  expect(readme).toMatch(
-    /for namespace in fleet-clusters-1 .* fleet-clusters-6; do\n {2}kubectl create namespace "\$namespace" --dry-run=client -o yaml \| kubectl apply -f -\n/
-  );
-  const gitops = files.filter(({path}) => path.endsWith("clusters/namespaces.yaml"));
-  expect(gitops.map(({text}) => text.match(/^kind: Namespace$/gm)?.length)).toEqual([6, 6]);
+test("clusterNamespaces(NKP) is that of its workspace, in which cluster.sh makes clusters and which is backed up", () => {
+  const context = fleetContextFor({clusters: 900, machines: 18_000});
+  expect(clusterNamespaces(context)).toEqual(["kommander-default-workspace"]);
+  const backup = filesFor(context).find(({path}) => path === "backup/clusters.sh");
+  expect(backup?.text).toContain("left=(kommander-default-workspace)");
 });

@@ -2,10 +2,9 @@ import {expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import type {ConfigFile} from "../../../src/lib/config/config-file.js";
 import {schedulerFile} from "../../../src/lib/config/control-plane.js";
-import {everyFile} from "../../../src/lib/config/files.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {contextFor} from "../../config-context.js";
-import {everyCase, fleetContextFor} from "../../fleet-context.js";
+import {everyCase, everyFile, fleetContextFor} from "../../fleet-context.js";
 import {manifestProblem} from "../../manifest-problem.js";
 
 /** A strategic merge of a Deployment as shipped, which is no whole object: controllers.test.ts applies and checks it. */

@@ -3,10 +3,9 @@ import type {Provider} from "../../../src/lib/catalog/vocabulary.js";
 import {checkText} from "../../../src/lib/config/check/check.js";
 import type {ConfigFile} from "../../../src/lib/config/config-file.js";
 import type {ConfigVersions} from "../../../src/lib/config/context.js";
-import {configFiles} from "../../../src/lib/config/files.js";
 import {componentVersion, flagOf, isDeprecated, isKnown} from "../../../src/lib/config/flags.js";
 import {providers, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {allVersions, contextFor, tables} from "../../config-context.js";
+import {allVersions, contextFor, flagFiles, tables} from "../../config-context.js";
 
 const fleets: readonly ScenarioInput[] = [
   {clusters: 5, machines: 50},
@@ -31,12 +30,12 @@ const outputOf = (provider: Provider): Output[] =>
   allVersions(provider).flatMap((of) =>
     fleets.map((fleet) => {
       const context = contextFor({...fleet, provider}, of);
-      return {files: configFiles(context), versions: context.versions};
+      return {files: flagFiles(context), versions: context.versions};
     })
   );
 
 for (const provider of providers)
-  test(`configFiles(${provider}) at every version: the catalogue lists each flag, none is deprecated, and the texts hold no other`, () => {
+  test(`flagFiles(${provider}) at every version: the catalogue lists each flag, none is deprecated, and the texts hold no other`, () => {
     const checked = new Set<string>();
     for (const {files, versions} of outputOf(provider))
       for (const file of files) {
@@ -65,9 +64,9 @@ function expectFlagsOf({path, language, text, values}: ConfigFile, versions: Con
     expect(checkText(withName(path, text), versions, tables).findings, path).toEqual([]);
 }
 
-test("configFiles(every version) leaves defaults out of the texts of flags", () => {
+test("flagFiles(every version) leaves defaults out of the texts of flags", () => {
   for (const versions of allVersions("nutanix"))
-    for (const {language, text, values} of configFiles(contextFor({clusters: 400, machines: 9_000}, versions)))
+    for (const {language, text, values} of flagFiles(contextFor({clusters: 400, machines: 9_000}, versions)))
       for (const {name, value, isDefault} of values)
         if (name.startsWith("--") && language !== "markdown")
           expect(withoutDefaults(text).includes(`${name}=${value}`) && isDefault).toBe(false);

@@ -1,13 +1,17 @@
+import {readFileSync} from "node:fs";
 import {expect, test} from "vitest";
-import {parseAllDocuments} from "yaml";
-import {everyFile, fleetFiles} from "../../../src/lib/config/files.js";
+import {parse, parseAllDocuments} from "yaml";
+import type {FleetContext} from "../../../src/lib/config/context.js";
+import {filesFor, partsIn} from "../../../src/lib/config/files.js";
 import {distinctValues} from "../../../src/lib/config/notices.js";
+import {parts} from "../../../src/lib/config/parts.js";
 import {versionsFor} from "../../../src/lib/config/versions.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {parseLink} from "../../../src/lib/scenario/link.js";
 import {tables} from "../../config-context.js";
-import {everyCase, fleetContextFor} from "../../fleet-context.js";
+import {everyCase, everyFile, fleetContextFor} from "../../fleet-context.js";
 import {catalog} from "../../library.js";
 
 test("everyFile(every case): paths stay below their directory, and are told apart on any disk", () => {
@@ -16,6 +20,49 @@ test("everyFile(every case): paths stay below their directory, and are told apar
     expect([name, paths.filter((path) => !/^[\w+-][\w.+-]*(\/[\w+-][\w.+-]*)*$/.test(path))]).toEqual([name, []]);
     expect(new Set(paths.map((path) => path.toLowerCase())).size).toBe(paths.length);
   }
+});
+
+const pathsOf = (context: FleetContext, ...wanted: string[]) => filesFor(context, wanted).map(({path}) => path);
+
+test("filesFor(8 clusters on vSphere) has 21 files at most, a large fleet with the metrics of all 35", () => {
+  expect(pathsOf(fleetContextFor({clusters: 8, provider: "vsphere"})).length).toBeLessThanOrEqual(21);
+  const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
+  for (const provider of ["metal3", "openstack"] as const) {
+    const context = fleetContextFor({clusters: 1_800, machines: 45_000, regions, provider, centraliseMetrics: true});
+    expect(pathsOf(context).length).toBeLessThanOrEqual(35);
+  }
+});
+
+test("filesFor(a part) adds files, takes none away, and partsIn() knows the folder by them", () => {
+  const context = fleetContextFor({clusters: 60, provider: "aws"});
+  const planned = pathsOf(context);
+  expect(partsIn(new Set(planned), context)).toEqual([]);
+  const inPlanOrNone = ["kubeadm", "shards", "thanos"];
+  const all = pathsOf(context, "all");
+  for (const {name} of parts.filter(({name}) => !inPlanOrNone.includes(name))) {
+    const paths = pathsOf(context, name);
+    expect(paths).toEqual(expect.arrayContaining(planned));
+    expect(all).toEqual(expect.arrayContaining(paths));
+    expect(partsIn(new Set(paths), context)).toEqual([name]);
+  }
+});
+
+test("filesFor(all) has every path that it had in the last release", () => {
+  const released: Record<string, {scenario: ScenarioInput; paths: string}> = parse(
+    readFileSync("test/released/config-paths.yaml", "utf8")
+  );
+  for (const [name, {scenario, paths}] of Object.entries(released)) {
+    const written = pathsOf(fleetContextFor(scenario), "all");
+    expect([name, paths.split(" ").filter((path) => !written.includes(path))]).toEqual([name, []]);
+  }
+});
+
+test("filesFor(a provider without a template) names the table", () => {
+  const context = fleetContextFor({clusters: 8, provider: "vsphere"});
+  const without = (table: "providerTemplates" | "infrastructure") => () =>
+    filesFor({...context, tables: {...tables, [table]: tables[table].filter(({provider}) => provider !== "vsphere")}});
+  expect(without("providerTemplates")).toThrow("flags/provider-templates.yaml: no template VSphereCluster for vsphere");
+  expect(without("infrastructure")).toThrow("flags/infrastructure.csv: no row for the provider vsphere");
 });
 
 test("distinctValues(every case): each request and limit names its Deployment, and each Deployment has it once", () => {
@@ -65,7 +112,7 @@ test("everyFile(every preset, provider and version) has text that parses, and sa
     }
 });
 
-test("fleetFiles(every case): every value has a reason, a source that exists, and a path that explain() follows", () => {
+test("everyFile(every case): every value has a reason, a source that exists, and a path that explain() follows", () => {
   const sources = new Set(catalog.sources.map(({id}) => id));
   for (const scenario of [
     {clusters: 300},
@@ -73,7 +120,7 @@ test("fleetFiles(every case): every value has a reason, a source that exists, an
     {clusters: 1, machines: 3}
   ]) {
     const context = fleetContextFor(scenario);
-    for (const {path, values} of fleetFiles(context))
+    for (const {path, values} of everyFile(context))
       for (const {name, why, source, explain: at} of values) {
         expect(why.length, `${path} ${name}`).toBeGreaterThan(5);
         expect(sources, `${path} ${name}`).toContain(source);

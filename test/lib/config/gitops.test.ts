@@ -5,10 +5,9 @@ import {unzipSync} from "fflate";
 import {expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {slug, slugs} from "../../../src/lib/config/context.js";
-import {configFiles, everyFile, fleetFiles} from "../../../src/lib/config/files.js";
 import {gitopsFiles} from "../../../src/lib/config/gitops.js";
 import {zipFiles} from "../../../src/lib/export/zip.js";
-import {everyCase, fleetContextFor} from "../../fleet-context.js";
+import {everyCase, everyFile, fleetContextFor} from "../../fleet-context.js";
 
 const textOf = (files: ReturnType<typeof gitopsFiles>, path: string) =>
   files.find((file) => file.path === path)?.text ?? "";
@@ -27,9 +26,9 @@ test("gitopsFiles(every case): ApplicationSet and AppProject pass Argo CD's sche
   }
 });
 
-test("fleetFiles(every case): every kustomization beside the controllers finds its resources", () => {
+test("everyFile(every case): every kustomization beside the controllers finds its resources", () => {
   for (const {name, context} of everyCase()) {
-    const files = [...configFiles(context), ...fleetFiles(context)];
+    const files = everyFile(context);
     const paths = new Set(files.map(({path}) => path));
     expect(paths.size, name).toBe(files.length);
     for (const {path, text} of files) {
@@ -55,7 +54,7 @@ function appliedFrom(folder: string, texts: ReadonlyMap<string, string>): string
     .flatMap((path) => (texts.has(path) ? [path] : appliedFrom(path, texts)));
 }
 
-test("fleetFiles(provider): Argo CD applies each Secret that Prometheus needs, but for those with keys, which README does", () => {
+test("everyFile(provider): Argo CD applies each Secret that Prometheus needs, but for those with keys, which metrics.sh does", () => {
   for (const provider of ["aws", "gcp", "azure", "nutanix"] as const) {
     const files = everyFile(fleetContextFor({clusters: 300, centraliseMetrics: true, provider}));
     const texts = new Map(files.map(({path, text}) => [path, text]));
@@ -68,7 +67,7 @@ test("fleetFiles(provider): Argo CD applies each Secret that Prometheus needs, b
     const {volumes, thanos} = parse(texts.get(site) ?? "").spec;
     expect(made, provider).toContain(volumes[0].secret.secretName);
     expect(made.includes(thanos.objectStorageConfig.name), provider).toBe(provider !== "nutanix");
-    expect(texts.get("README.md")).toContain("envsubst <object-store/secret.yaml | kubectl apply");
+    expect(texts.get("metrics.sh")).toContain("envsubst <object-store/secret.yaml |");
   }
 });
 
@@ -91,7 +90,7 @@ test("everyFile(classes and regions): names that differ in script, signs or lett
   expect(new Set(sites.map(({text}) => parse(text).spec.externalLabels.region)).size).toBe(names.length);
   const ofClass = files.find(({path}) => path === "clusters/template-u672c-u756a.yaml");
   expect(ofClass?.text).toMatch(/^# 本番: a cluster of 2 machines/);
-  expect(textOf(files, "README.md")).toContain("| `clusters/template-u672c-u756a.yaml` | clusters of 本番 |");
+  expect(textOf(files, "README.md")).toContain("`u672c-u756a` (本番)");
   expect(Object.keys(unzipSync(zipFiles(files))).sort()).toEqual(paths.sort());
 });
 

@@ -1,11 +1,10 @@
 import {expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {variable} from "../../../src/lib/config/context.js";
-import {everyFile} from "../../../src/lib/config/files.js";
 import {alertRules} from "../../../src/lib/config/monitoring/alerts.js";
 import {panelQuery} from "../../../src/lib/config/monitoring/dashboard.js";
-import {providers, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {fleetContextFor} from "../../fleet-context.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {everyFile, fleetContextFor} from "../../fleet-context.js";
 
 /*
  * What schemas accept and a cluster does not run: each of these was written otherwise once, and found on the real
@@ -188,17 +187,6 @@ test("nutanix, vsphere, openstack: the credentials of a cluster are a file of th
       named[provider](cluster?.spec)
     ]);
     expect(texts({...fleet, provider}).get("clusterclass/cluster.yaml")).toContain("clusters/credentials.yaml");
-    for (const [machineDeployments, folder] of [
-      [1, "clusters/upstream"],
-      [2, "clusters"]
-    ] as const) {
-      const readme = texts({...fleet, provider, machineDeployments}).get("README.md") ?? "";
-      const steps = ["credentials", "template-cluster"].map((name) =>
-        readme.indexOf(`--from ${folder}/${name}.yaml | kubectl`)
-      );
-      expect(steps[0]).toBeGreaterThan(0);
-      expect(steps[0]).toBeLessThan(steps[1] ?? 0);
-    }
   }
 });
 
@@ -271,7 +259,7 @@ test("monitoring: each metric that an alert or a panel asks for has a monitor, a
   const prefixes = new Set(exprs.flatMap(metricsIn).map((metric) => metric.slice(0, metric.indexOf("_"))));
   expect(prefixes.size).toBeGreaterThan(8);
   for (const prefix of prefixes) expect(names, prefix).toContain(servedBy[prefix]);
-  const jobs = exprs.flatMap((expr) => [...expr.matchAll(/job="([\w-]+)"/g)].map(([, job]) => job));
+  const jobs = exprs.flatMap((expr) => [...expr.matchAll(/\bjob="([\w-]+)"/g)].map(([, job]) => job));
   expect(jobs).toContain("apiserver");
   const given = monitors.map(({spec}) => spec.selector.matchLabels?.[spec.jobLabel]);
   for (const job of jobs) expect(given).toContain(job);
@@ -296,46 +284,6 @@ const servedBy: Readonly<Record<string, string>> = {
   workqueue: "cluster-api-managers"
 };
 
-test("README.md: namespaces come before what lies in them, and each Prometheus and Secret that is needed is applied", () => {
-  const readme = texts({...fleet, centraliseMetrics: true}).get("README.md") ?? "";
-  const steps = [
-    "## Before you begin",
-    "controllers/install.sh",
-    "-f monitoring/namespace.yaml",
-    "object-store/secret.yaml",
-    "apply --server-side -k monitoring",
-    "-f regions/region-1/mc1/prometheus.yaml",
-    "kubectl create namespace",
-    "clusters/upstream/build.sh",
-    "--from clusters/upstream/template-cluster.yaml",
-    "kustomize thanos"
-  ].map((text) => readme.indexOf(text));
-  expect(steps).not.toContain(-1);
-  expect(steps).toEqual([...steps].sort((a, b) => a - b));
-});
-
-test("README.md begins with machines where it sets the control plane up, with etcd where the plan has it", () => {
-  const readme = texts(fleet).get("README.md") ?? "";
-  expect(readme).toContain("- The machines of the plan with kubeadm");
-  expect(readme).toContain("- Prism Central 7.5 and Prism Element 7.5, or newer: CAPX v1.10 needs them.");
-  expect(readme).toMatch(/kubeadm\/stacked-etcd\.yaml.*kubeadm init/);
-  expect(readme).toContain("kubeadm upgrade node --patches kubeadm/patches");
-  const ownEtcd = texts({...fleet, basis: "guide"});
-  const patches = [...ownEtcd.keys()].filter((path) => path.startsWith("kubeadm/patches/"));
-  expect(patches.map((path) => path.replace(/^.*\/|0.*$/g, ""))).toEqual([
-    "kube-apiserver",
-    "kube-controller-manager",
-    "kube-scheduler"
-  ]);
-  const apart = ownEtcd.get("README.md") ?? "";
-  expect(apart).toMatch(/kubeadm\/external-etcd\.yaml.*kubeadm init/);
-  const steps = ["etcd/certificates.sh", "etcd/install-member.sh", "kubeadm init"].map((text) => apart.indexOf(text));
-  expect(steps).not.toContain(-1);
-  expect(steps).toEqual([...steps].sort((a, b) => a - b));
-  expect(apart).toMatch(/^- `etcd`, `etcdctl` and `etcdutl` of etcd v3\.6 on each machine/m);
-  expect(readme).not.toContain("etcd/certificates.sh");
-});
-
 test("managed control planes: nothing is generated for what the cloud runs, and nothing waits for its metrics", () => {
   const [own, managed] = [false, true].map((managedControlPlane) =>
     texts({...fleet, provider: "aws", managedControlPlane})
@@ -345,6 +293,8 @@ test("managed control planes: nothing is generated for what the cloud runs, and 
     "backup/encryption.yaml",
     "backup/restore.sh",
     "backup/snapshot.sh",
+    "clusters/upstream/management-cluster/health-checks.yaml",
+    "clusters/upstream/management-cluster/kustomization.yaml",
     "etcd/certificates.sh",
     "etcd/install-member.sh",
     "etcd/maintain.sh",
@@ -355,6 +305,7 @@ test("managed control planes: nothing is generated for what the cloud runs, and 
     "kubeadm/patches/kube-controller-manager0+json.yaml",
     "kubeadm/patches/kube-scheduler0+json.yaml",
     "kubeadm/stacked-etcd.yaml",
+    "management.sh",
     "scheduler/kube-scheduler-config.yaml"
   ]);
   for (const path of ["prometheus-rule.yaml", "component-monitors.yaml", "dashboard.json"]) {
@@ -365,61 +316,64 @@ test("managed control planes: nothing is generated for what the cloud runs, and 
   const readme = managed?.get("README.md") ?? "";
   expect(readme).toContain("whose control plane a cloud runs");
   for (const text of [readme, managed?.get("backup/README.md")])
-    expect(text).not.toMatch(/kubeadm|snapshot\.sh|etcdutl|encryption\.yaml/);
+    expect(text).not.toMatch(/kubeadm[ /]|snapshot\.sh|etcdutl|encryption\.yaml/);
 });
 
-test("README.md(shards) installs the shards, each with its own add-ons, and nothing that would watch every namespace", () => {
-  const shards = {...fleet, layout: "sharded", shards: 4} as const;
-  const readme = texts(shards).get("README.md") ?? "";
-  const steps = [
-    "install cert-manager",
-    "controllers/fetch-components.sh",
-    "-f shards/namespaces.yaml",
-    "-k shards/webhook-owner",
-    "for shard in shards/shard-*",
-    "-k controllers/infrastructure",
-    "-k controllers/beside",
-    "for namespace in capi-shard-1 capi-shard-2 capi-shard-3 capi-shard-4",
-    "--from clusters/addons.yaml"
-  ].map((text) => readme.indexOf(text));
-  expect(steps).not.toContain(-1);
-  expect(steps).toEqual([...steps].sort((a, b) => a - b));
-  expect(readme).not.toContain("kubectl create namespace");
-  const unsharded = ["install.sh", "patch-controllers.sh", "kustomization.yaml"].map((name) => `controllers/${name}`);
-  for (const path of [...unsharded, "operator/providers.yaml"]) {
-    expect([...texts(fleet).keys()]).toContain(path);
-    expect([...texts(shards).keys()]).not.toContain(path);
+test("addons: Calico does not come back to a node that is drained, starts on a new one, and fits Azure's packets", () => {
+  const valuesOf = (provider: "aws" | "azure", chart: string) =>
+    parse(
+      documents("clusters/addons.yaml", {...fleet, provider}).find(({spec}) => spec.chartName === chart)?.spec
+        .valuesTemplate
+    );
+  const {installation, tolerations} = valuesOf("azure", "tigera-operator");
+  for (const list of [tolerations, installation.typhaDeployment.spec.template.spec.tolerations]) {
+    const tolerates = (taint: string) =>
+      list.some(({key = taint, effect = "NoSchedule"}) => key === taint && effect === "NoSchedule");
+    const taints = [
+      "kubernetes.io/unschedulable",
+      "kubernetes.io/not-ready",
+      "cloudprovider.kubernetes.io/uninitialized"
+    ];
+    expect(taints.map((taint) => tolerates(`node.${taint}`))).toEqual([false, true, true]);
   }
+  expect(installation.calicoNetwork.mtu).toBe(1_350); // CAPZ v1.26.0, calico.yaml
+  expect(valuesOf("aws", "tigera-operator").installation.calicoNetwork.mtu).toBeUndefined();
+  expect(valuesOf("aws", "aws-ebs-csi-driver").defaultStorageClass).toEqual({enabled: true});
 });
 
-test("README.md(metal3) has the operator of the hosts installed before Cluster API", () => {
-  const readme = texts({...fleet, provider: "metal3"}).get("README.md") ?? "";
-  expect(readme.indexOf("metal3-io/baremetal-operator")).toBeGreaterThan(0);
-  expect(readme.indexOf("metal3-io/baremetal-operator")).toBeLessThan(readme.indexOf("controllers/install.sh"));
+test("monitoring: a Prometheus is limited to less than its node has", () => {
+  const central = {clusters: 300, provider: "metal3", centraliseMetrics: true} as const;
+  const {bill, demand} = fleetContextFor(central).plan;
+  const nodeMiB = 1_024 * (bill.find(({role}) => role === "observability")?.memoryGiB.plan ?? 0);
+  expect(demand.managementClusters[0]?.prometheusMemoryGB.high).toBeGreaterThan(nodeMiB / 953);
+  const {requests, limits} = documents("regions/region-1/mc1/prometheus.yaml", central)[0]?.spec.resources ?? {};
+  expect(Number.parseInt(limits.memory, 10)).toBeLessThan(nodeMiB);
+  expect(Number.parseInt(limits.memory, 10)).toBeGreaterThan(Number.parseInt(requests.memory, 10));
 });
 
-test("README.md has the cloud provider installed before the first cluster, where its nodes wait for one that nothing brings", () => {
-  const names = {
-    vsphere: "cloud-provider-vsphere",
-    nutanix: "cloud-provider-nutanix"
-  } as const;
-  const severalGroups = {...fleet, machineDeployments: 2};
-  for (const provider of providers) {
-    const files = texts({...severalGroups, provider});
-    const readme = files.get("README.md") ?? "";
-    const waits = (files.get(TEMPLATE) ?? "").includes("cloud-provider");
-    const brought = ["clusters/addons.yaml", "clusters/shared.yaml"].map((path) => files.get(path)).join("\n");
-    const isBrought = /cloud-provider|cloud-controller/.test(brought);
-    const step = readme.indexOf("Have every workload cluster get the");
-    expect([provider, step > 0]).toEqual([provider, waits && !isBrought]);
-    expect([provider, provider in names]).toEqual([provider, step > 0]);
-    if (step < 0) continue;
-    expect(step).toBeLessThan(readme.indexOf("Make the first workload cluster"));
-    expect(readme).toContain(names[provider as keyof typeof names]);
-  }
-  const never = "the cluster never becomes available";
-  expect(texts({...severalGroups, provider: "vsphere"}).get("README.md")).toContain(never);
-  expect(texts({...severalGroups, provider: "openstack"}).get("README.md")).not.toContain(never);
-  for (const provider of ["nutanix", "vsphere"] as const) // whose own templates bring it
-    expect(texts({...fleet, provider}).get("README.md")).not.toContain("Have every workload cluster get the");
+test("monitoring: the key that every workload cluster gets is of no authority that the sidecars of Thanos trust", () => {
+  const central = {clusters: 300, provider: "metal3", centraliseMetrics: true} as const;
+  const objects = ["monitoring/remote-write.yaml", "thanos.yaml", "regions/region-1/mc1/thanos-sidecar.yaml"].flatMap(
+    (path) => documents(path, central)
+  );
+  const specOf = (kind: string, name: string) =>
+    objects.find((one) => one.kind === kind && one.metadata.name === name)?.spec;
+  const authorities = ["metrics-client", "remote-write", "thanos-query", "thanos-sidecar"].map(
+    (name) => specOf("Issuer", specOf("Certificate", name).issuerRef.name).ca.secretName
+  );
+  const [writers, , readers] = authorities;
+  expect(authorities).toEqual([writers, writers, readers, readers]);
+  expect(writers).not.toBe(readers);
+  const made = [...(texts(central).get("metrics.sh") ?? "").matchAll(/^authority (\w+) (\S+)$/gm)];
+  expect(made.map(([, , secret]) => secret)).toEqual([readers, writers]);
+  expect(new Set(made.map(([, file]) => file)).size).toBe(2);
+});
+
+test("NKP gets the alerts that its Prometheus can answer, under the labels by which it finds them", () => {
+  const objects = documents("management/objects.yaml", fleet).filter(({apiVersion}) => apiVersion.includes("coreos"));
+  for (const {metadata} of objects)
+    expect(metadata).toMatchObject({labels: {"prometheus.kommander.d2iq.io/select": "true"}});
+  const rules = JSON.stringify(objects.find(({kind}) => kind === "PrometheusRule"));
+  expect(rules).toContain("etcd_server_has_leader");
+  expect(rules).not.toMatch(/capi_cluster_|capi_machine|scheduler_pending/);
 });

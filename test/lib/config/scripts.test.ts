@@ -16,9 +16,9 @@ import {afterAll, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
 import {backupFiles} from "../../../src/lib/config/backup.js";
 import {scaleTest} from "../../../src/lib/config/clusters/creation.js";
-import {etcdFiles, etcdMaintenance} from "../../../src/lib/config/control-plane.js";
-import {everyFile, fleetFiles} from "../../../src/lib/config/files.js";
-import {everyCase, fleetContextFor} from "../../fleet-context.js";
+import {etcdMaintenance} from "../../../src/lib/config/control-plane.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {everyCase, everyFile, fleetContextFor} from "../../fleet-context.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-scripts-"));
 afterAll(() => rmSync(folder, {recursive: true, force: true}));
@@ -34,13 +34,21 @@ function program(name: string, text: string): string {
 const run = (command: string, args: readonly string[], env: Readonly<Record<string, string>> = {}) =>
   spawnSync(command, args, {encoding: "utf8", env: {...process.env, ...env}, timeout: 20_000});
 
-test("fleetFiles(every case), etcdFiles(every case): every script passes bash -n and shellcheck", () => {
-  const files = everyCase().flatMap(({context}) => [...fleetFiles(context), ...etcdFiles(context)]);
-  const scripts = files.filter(({language}) => language === "shell");
-  const texts = [...new Set(scripts.map(({text}) => text))];
-  const paths = texts.map((text, index) => program(`script-${index}.sh`, text));
-  for (const path of paths) expect(run("bash", ["-n", path]).stderr).toBe("");
-  const {status, stdout} = run("shellcheck", paths);
+test("everyFile(every case): every script passes shellcheck, with the variables of its fleet", () => {
+  const read = new Set<string>();
+  const isNew = (text: string) => read.size < read.add(text.replace(/^# From a plan .*$/m, "")).size;
+  const others: ScenarioInput[] = [
+    {clusters: 1_800, provider: "metal3", centraliseMetrics: true},
+    {clusters: 400, machines: 9_000, provider: "azure", layout: "sharded"},
+    {clusters: 60, provider: "azure", controlPlaneMachines: 0, platform: "rancher"}
+  ];
+  const fleets = [...everyCase().map(({files}) => files()), ...others.map((one) => everyFile(fleetContextFor(one)))];
+  const paths = fleets.flatMap((files, index) => {
+    const scripts = files.filter(({language}) => language === "shell");
+    for (const {path, text} of scripts) program(`fleet-${index}/${path}`, text);
+    return scripts.filter(({text}) => isNew(text)).map(({path}) => join(folder, `fleet-${index}`, path));
+  });
+  const {status, stdout} = spawnSync("shellcheck", ["-x", "-P", "SCRIPTDIR", ...paths], {encoding: "utf8"});
   expect(status, stdout).toBe(0);
 });
 
@@ -139,7 +147,7 @@ function createClusters(
 ) {
   const script = program(
     "scale/create-clusters.sh",
-    scaleTest(fleetContextFor(scenario)).text.replaceAll(' 300"', ' 0"')
+    scaleTest(fleetContextFor({...scenario, platform: "flux"})).text.replaceAll(' 300"', ' 0"')
   );
   const STATE = join(folder, state);
   mkdirSync(STATE, {recursive: true});
@@ -267,7 +275,11 @@ test("controllerFiles(install.sh) goes on with the providers that are missing af
 });
 
 const backupScript = (name: string, scenario: Parameters<typeof fleetContextFor>[0]) =>
-  program(name, backupFiles(fleetContextFor(scenario)).find(({path}) => path === `backup/${name}`)?.text ?? "");
+  program(
+    name,
+    backupFiles(fleetContextFor({...scenario, platform: "flux"})).find(({path}) => path === `backup/${name}`)?.text ??
+      ""
+  );
 
 const SAVE = `#!/usr/bin/env bash
 case $* in
@@ -337,7 +349,13 @@ function saveClusters(name: string, refusals: number, env: Readonly<Record<strin
   writeFileSync(join(STATE, "capi-shard-1"), "no\n".repeat(refusals));
   writeFileSync(join(STATE, "down"), "no\n".repeat(Number(env.DOWN ?? 0)));
   if (env.PAUSED) writeFileSync(join(STATE, `${env.PAUSED}.paused`), "");
-  const script = backupScript("clusters.sh", {clusters: 4, machines: 16, layout: "sharded", shards: 2});
+  const script = backupScript("clusters.sh", {
+    clusters: 4,
+    machines: 16,
+    layout: "sharded",
+    shards: 2,
+    platform: "flux"
+  });
   const CLUSTERCTL = program("clusterctl-move", MOVE);
   const own = {CLUSTERCTL, KUBECTL: program("kubectl-paused", PAUSED), STATE, BREAKS: "", PAUSE: "0"};
   const {status, stderr} = run("bash", [script, saved], {...own, ...env});
@@ -389,7 +407,7 @@ test("backupFiles(README.md) restores the newest whole backup of each namespace"
     "21000101T000000Z/capi-shard-1.partial"
   ])
     mkdirSync(join(saved, path), {recursive: true});
-  const context = fleetContextFor({clusters: 4, machines: 16, layout: "sharded", shards: 2});
+  const context = fleetContextFor({clusters: 4, machines: 16, layout: "sharded", shards: 2, platform: "flux"});
   const readme = backupFiles(context).find(({path}) => path === "backup/README.md")?.text ?? "";
   const [, commands = ""] = /```bash\n([^`]*--from-directory[^`]*)```/.exec(readme) ?? [];
   const clusterctl = 'clusterctl() { [[ "$1 $2" == "move --from-directory" ]] && ls "$3"; }\n';

@@ -2,8 +2,7 @@ import {expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import type {ConfigFile} from "../../../src/lib/config/config-file.js";
 import {type FleetContext, sitesOf} from "../../../src/lib/config/context.js";
-import {everyFile} from "../../../src/lib/config/files.js";
-import {fleetContextFor} from "../../fleet-context.js";
+import {everyFile, fleetContextFor} from "../../fleet-context.js";
 
 interface Requests {
   readonly cpu?: string;

@@ -1,8 +1,7 @@
 import {strFromU8, unzipSync} from "fflate";
 import {expect, test} from "vitest";
-import {everyFile} from "../../../src/lib/config/files.js";
 import {zipFiles} from "../../../src/lib/export/zip.js";
-import {fleetContextFor} from "../../fleet-context.js";
+import {everyFile, fleetContextFor} from "../../fleet-context.js";
 
 const files = everyFile(fleetContextFor({clusters: 300, layout: "sharded", shards: 3}));
 

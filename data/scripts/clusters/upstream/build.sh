@@ -1,21 +1,25 @@
 #!/usr/bin/env bash
+# Has clusterctl fetch the template that the provider ships and tests, and puts on top what the plan adds, as
+# template-SIZE.yaml. What it writes can lie in Git, but for filled-in credentials. Run it again after each upgrade of the
+# provider.
+#
 # ./build.sh VERSION: without one it takes that of the management cluster.
 # FLAVOR names another template of the same release.
 # shellcheck disable=SC2016 # variables of the template stay as they are
 set -euo pipefail
 cd "$(dirname "$0")"
 
-provider=vsphere
+provider=((provider))
 kubectl=${KUBECTL:-kubectl}
 command=("${CLUSTERCTL:-clusterctl}" generate cluster name-of-cluster --infrastructure "$provider${1:+:$1}"
   --flavor "${FLAVOR:-}" --target-namespace namespace-of-cluster)
-sizes=(cluster)
 
-# What the template asks for stays a variable, unless variables.sh has a value for it.
+# What the template asks for stays a variable, unless it gets a value here or in a variables.sh beside this.
 required=$("${command[@]}" --list-variables | sed -n '/^Required/,/^$/s/^ *- \([A-Z0-9_]*\).*/\1/p')
 for name in $required; do export "$name=\${$name}"; done
+((values))
 # shellcheck source=/dev/null
-. ./variables.sh
+if [[ -e variables.sh ]]; then . ./variables.sh; fi
 text=$("${command[@]}" --kubernetes-version v99.98.97)
 
 # ConfigMaps, Secrets and their sets get the name of the cluster, or the next cluster in the namespace would replace them.
@@ -49,7 +53,8 @@ sed -E -e '/^  namespace: namespace-of-cluster$/d' -e 's/namespace-of-cluster/${
   { text = text $0 "\n" }
   END { put() }'
 
-for size in "${sizes[@]}"; do
+for file in */kustomization.yaml; do
+  size=${file%/*}
   cp template.yaml "$size"
   text=$("$kubectl" kustomize "$size")
   sed -E "$quote" <<<"$text" >"template-$size.yaml"

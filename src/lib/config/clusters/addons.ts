@@ -31,7 +31,7 @@ export function addonLines(addons: readonly Addon[]): string[] {
 
 export function addonFiles(context: ConfigContext): ConfigFile[] {
   const charts = addonsOf(context).filter(({by}) => by === "HelmChartProxy");
-  if (!charts.length || !hasTemplates(context.plan)) return [];
+  if (!charts.length || !hasTemplates(context)) return [];
   const files = charts.map((row) => ({row, ...addonValues(row, context)}));
   const where = context.plan.management.shards > 1 ? "the namespace of each shard" : "the namespace of the clusters";
   return [
@@ -82,7 +82,7 @@ function addonValues({id, addon, provider}: Addon, context: ConfigContext): Addo
           make("--configure-cloud-routes", false, "The network plugin carries the packets of pods")
         ]
       : [];
-  const isRouted = provider === "aws";
-  const places = {isRouted, isWrapped: !isRouted, arguments: values.map(argumentOf)};
+  const mtu = context.tables.providerTemplates.find((row) => row.provider === provider)?.mtu;
+  const places = {isRouted: provider === "aws", mtu, arguments: values.map(argumentOf)};
   return {text: templateYaml(objectsOf(context.tables, `values/${addon === "cni" ? addon : id}`, places)), values};
 }

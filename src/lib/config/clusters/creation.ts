@@ -3,9 +3,10 @@ import {bookOf} from "../../catalog/price-books.js";
 import {rollout} from "../../rollout/rollout.js";
 import {fields, type Scenario} from "../../scenario/fields.js";
 import {formatCount} from "../../text/format.js";
-import {bashList, type ConfigFile, type ConfigValue, configFile, plannedValue, withPlanned} from "../config-file.js";
+import {bashList, type ConfigFile, type ConfigValue, plannedValue} from "../config-file.js";
 import {type ConfigContext, clusterNamespaces, type FleetContext, sixDigits} from "../context.js";
 import {clusterApi} from "../versions.js";
+import {scriptFile} from "../yaml.js";
 import {clusterSizes} from "./sizes.js";
 
 const STEP_MINUTES = 5;
@@ -80,25 +81,16 @@ function queues(scenario: Scenario): boolean {
 
 const pace = ["prismConcurrency", "prismCreateSeconds"] as const;
 
-export const clusterLabels = ({plan, tables}: ConfigContext): ConfigFile =>
-  configFile({
-    path: "clusters/label-clusters.sh",
-    text: tables.scripts["clusters/label-clusters.sh"],
-    about: `Labels to select clusters by, in the regions ${plan.management.regions.map(({name}) => name).join(", ")}. They assign no shard: only the namespace does.`
-  });
-
 export function scaleTest(context: FleetContext): ConfigFile {
   const phases = rollout(context.plan, context.catalog).batches.phases.filter(({batches}) => batches > 0);
   const timeout = batchTimeout(context);
-  return configFile({
-    path: "scale-test/create-clusters.sh",
-    text: withPlanned(context.tables.scripts["scale-test/create-clusters.sh"], {
+  return scriptFile("scale-test/create-clusters.sh", context, {
+    planned: {
       timeout: `\${TIMEOUT:-${timeout.value}}`,
       condition: clusterApi(context).condition,
       namespaces: `(${clusterNamespaces(context).join(" ")})`,
       phases: bashList(phases.map(({clusters, size, pauseSeconds}) => `"${clusters} ${size} ${pauseSeconds}"`))
-    }),
-    about: `Creates ${phases.at(-1)?.clusters ?? 0} clusters in batches. Stops when a batch does not get ready; look at the checks of the rollout in each pause. Run again, it goes on with the first cluster that is not ready.`,
+    },
     values: [timeout, ...phases.flatMap(valuesOf)]
   });
 }

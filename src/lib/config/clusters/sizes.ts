@@ -2,7 +2,7 @@ import type {Plan} from "../../plan/plan.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {formatCount} from "../../text/format.js";
 import type {ConfigValue} from "../config-file.js";
-import {slugs} from "../context.js";
+import {type ConfigContext, slugs} from "../context.js";
 import {controlPlaneProviderOf} from "../providers.js";
 
 export interface ClusterSize {
@@ -17,12 +17,13 @@ export interface ClusterSize {
 }
 
 export const CLASS_FILE = "cluster-class";
+export const MANAGEMENT_SIZE = "management-cluster";
 
 export function clusterSizes({scenario}: Pick<Plan, "scenario">): ClusterSize[] {
   const {classes, clusters, machines, controlPlaneMachines, machineDeployments} = scenario;
   const ids = slugs(
     classes.map(({name}) => name),
-    [CLASS_FILE]
+    [CLASS_FILE, MANAGEMENT_SIZE]
   );
   if (classes.length)
     return classes.map((one, index) =>
@@ -39,9 +40,9 @@ export function clusterSizes({scenario}: Pick<Plan, "scenario">): ClusterSize[] 
 export const workersOf = ({workers}: Pick<ClusterSize, "workers">) => workers.reduce((sum, count) => sum + count, 0);
 
 /** The sizes that templates are made for: all but those whose control planes somebody else makes. */
-export function templateSizes(plan: Pick<Plan, "scenario">): ClusterSize[] {
-  const other = controlPlaneProviderOf(plan);
-  return clusterSizes(plan).filter(({controlPlaneMachines}) => controlPlaneMachines > 0 || !other);
+export function templateSizes(context: ConfigContext): ClusterSize[] {
+  const other = controlPlaneProviderOf(context);
+  return clusterSizes(context.plan).filter(({controlPlaneMachines}) => controlPlaneMachines > 0 || !other);
 }
 
 /** etcd beside the API server needs an odd number of members; 0 stays 0. */

@@ -2,29 +2,34 @@ import type {InfrastructureRow} from "../../catalog/flag-schemas.js";
 import {configRule} from "../../catalog/flags.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {appliesAt, hasReached} from "../../catalog/versions.js";
-import {ownProvider} from "../../catalog/vocabulary.js";
 import {ruleRow} from "../../model/rows.js";
-import {formatList} from "../../text/format.js";
-import {type ConfigFile, type ConfigValue, configFile, withPlanned} from "../config-file.js";
+import {type ConfigFile, type ConfigValue, configFile} from "../config-file.js";
 import {type ConfigContext, type FleetContext, variable} from "../context.js";
 import {metricsLabel} from "../monitoring/prometheus.js";
 import {makesClusters} from "../providers.js";
 import {clusterApi} from "../versions.js";
-import {filledIn, kustomizationText, objectsOf, type Places, templateYaml, toYaml} from "../yaml.js";
+import {filledIn, kustomizationText, objectsOf, type Places, scriptFile, templateYaml, toYaml} from "../yaml.js";
 import {addonLabels, addonLines, addonsOf} from "./addons.js";
 import {startupTime} from "./creation.js";
 import {type ClusterSize, templateSizes} from "./sizes.js";
 
 export type Infrastructure = NonNullable<ReturnType<typeof infrastructureOf>>;
 
-/** The provider's kinds at the versions, and what it makes of them; undefined where it has none, as in-memory before v1.5. */
+/**
+ * The provider's kinds at the versions, and what it makes of them; undefined where it has none yet, as in-memory before v1.5.
+ *
+ * @throws Error that names the table which has nothing for the provider
+ */
 export function infrastructureOf(context: ConfigContext) {
   const {plan, catalog, tables, versions} = context;
   const {provider} = plan.scenario;
   const versionOf = ({by}: InfrastructureRow) => (by === "capi" ? versions.capi : versions.provider);
   const row = tables.infrastructure.find((one) => one.provider === provider && holds(one, versionOf(one)));
   const template = tables.providerTemplates.find(({id}) => id === row?.clusterKind);
-  if (!row || !template) return undefined;
+  if (!tables.infrastructure.some((one) => one.provider === provider))
+    throw new Error(`flags/infrastructure.csv: no row for the provider ${provider}`);
+  if (!row) return undefined;
+  if (!template) throw new Error(`flags/provider-templates.yaml: no template ${row.clusterKind} for ${provider}`);
   const api = clusterApi(context);
   const places = {
     version: versionOf(row),
@@ -44,26 +49,25 @@ export const systemDisk = (catalog: Catalog) => ruleRow(catalog, "node-system-st
 
 const UPSTREAM = "clusters/upstream";
 
-/** Undefined for what the provider's template cannot be: it has a control plane and one group of workers. */
-export function upstreamPath(
-  {id, controlPlaneMachines, workers}: {id: string; controlPlaneMachines: number; workers: readonly number[]},
-  context: ConfigContext
-): string | undefined {
+/** The provider's own template; undefined for what it cannot be: it has a control plane and one group of workers. */
+export function upstreamOf(size: Pick<ClusterSize, "controlPlaneMachines" | "workers">, context: ConfigContext) {
   const {upstream} = infrastructureOf(context) ?? {};
   const {provider} = context.versions;
-  const isKnown = upstream && (provider === "" || !upstream.since || hasReached(provider, upstream.since));
-  return isKnown && controlPlaneMachines > 0 && workers.length === 1 ? `${UPSTREAM}/template-${id}.yaml` : undefined;
+  const isKnown = provider === "" || !upstream?.since || hasReached(provider, upstream.since);
+  return isKnown && size.controlPlaneMachines > 0 && size.workers.length === 1 ? upstream : undefined;
 }
 
-export const templatePath = ({id}: Pick<ClusterSize, "id">) => `clusters/template-${id}.yaml`;
+/** A provider tests its own template: ours is for the sizes that it has none for. */
+export const sizesOfOurs = (context: ConfigContext) =>
+  templateSizes(context).filter((size) => !upstreamOf(size, context));
 
-export function clusterTemplates(context: FleetContext): ConfigFile[] {
+export function clusterTemplates(context: FleetContext, sizes = templateSizes(context)): ConfigFile[] {
   const makers = clusterContextOf(context);
   if (!makers) return [];
   const comments = addonLines(addonsOf(context));
-  return templateSizes(context.plan).map((size) =>
+  return sizes.map((size) =>
     configFile({
-      path: templatePath(size),
+      path: `clusters/template-${size.id}.yaml`,
       text: templateYaml(clusterObjects(makers, size), {comments}),
       about: aboutOf(makers, size, context),
       values: [...size.values, ...makers.values]
@@ -71,37 +75,33 @@ export function clusterTemplates(context: FleetContext): ConfigFile[] {
   );
 }
 
-/** What all clusters of a namespace share, and the Secret by which the provider signs in for each of them. */
 export function sharedFiles(context: FleetContext): ConfigFile[] {
-  const {shared = [], credentials} = infrastructureOf(context) ?? {};
-  if (!makesClusters(context)) return [];
-  const kinds = shared.map(({kind}) => kind).join(", ");
-  const ofNamespace = configFile({
-    path: "clusters/shared.yaml",
-    text: templateYaml(shared),
-    about: `What all clusters of a namespace need (${kinds}): fill it in and apply it there once, before the first of them.`
-  });
-  const ofCluster = configFile({
-    path: CLUSTER_CREDENTIALS,
-    text: templateYaml([credentials ?? {}]),
-    about: `What the provider signs in with for a cluster, which needs it in its namespace: clusterctl generate yaml --from ${CLUSTER_CREDENTIALS} | kubectl -n NAMESPACE apply -f -. Commit it as it is, and never filled in.`
-  });
-  return [...(shared.length ? [ofNamespace] : []), ...(credentials ? [ofCluster] : [])];
+  const {shared = []} = infrastructureOf(context) ?? {};
+  if (!shared.length || !makesClusters(context)) return [];
+  const about = `What all clusters of a namespace need (${shared.map(({kind}) => kind).join(", ")}): fill it in and apply it there once, before the first of them.`;
+  return [configFile({path: "clusters/shared.yaml", text: templateYaml(shared), about})];
 }
 
-export const CLUSTER_CREDENTIALS = "clusters/credentials.yaml";
+const CREDENTIALS = "clusters/credentials.yaml";
+
+/** Templates of our own with the Secret that they name. */
+export function withCredentials(templates: ConfigFile[], context: FleetContext): ConfigFile[] {
+  const {credentials} = infrastructureOf(context) ?? {};
+  if (!credentials || !templates.length) return templates;
+  const about = `What the provider signs in with for a cluster, which needs it in its namespace: clusterctl generate yaml --from ${CREDENTIALS} | kubectl -n NAMESPACE apply -f -. Commit it as it is, and never filled in.`;
+  return [...templates, configFile({path: CREDENTIALS, text: templateYaml([credentials]), about})];
+}
 
 export const credentialsNote = ({credentials}: Pick<Infrastructure, "credentials">) =>
-  credentials ? ` Its credentials are in ${CLUSTER_CREDENTIALS}.` : "";
+  credentials ? ` Its credentials are in ${CREDENTIALS}.` : "";
 
 function aboutOf({api, infrastructure}: ClusterContext, size: ClusterSize, context: FleetContext): string {
   const machines = size.workers.reduce((sum, count) => sum + count, size.controlPlaneMachines);
   const hosted = size.controlPlaneMachines
     ? ""
     : " Its control plane is that of a provider such as Kamaji: CONTROL_PLANE_KIND is its kind in controlplane.cluster.x-k8s.io (KamajiControlPlane), whose object you add.";
-  const upstream = upstreamPath(size, context);
-  const older = upstream
-    ? ` It stays for clusters that were made of it: new ones come from ${upstream}, by the template that the provider ships.`
+  const older = upstreamOf(size, context)
+    ? ` It stays for clusters that were made of it: new ones come from ${UPSTREAM}/template-${size.id}.yaml, by the template that the provider ships.`
     : "";
   return `${size.title} of ${machines} ${machines === 1 ? "machine" : "machines"} for Cluster API ${context.versions.capi} (${api}): clusterctl generate yaml --from it.${older} Its first lines say what it needs beside its machines.${credentialsNote(infrastructure)} ${infrastructure.note}${hosted}`;
 }
@@ -203,49 +203,40 @@ function diskValue({disk}: Infrastructure, {catalog}: FleetContext): ConfigValue
   return [{name: `${disk.field} in GB`, component: "cluster", value, default: disk.default, isDefault, why, source}];
 }
 
-const UPSTREAM_SCRIPT = `${UPSTREAM}/build.sh`;
-export const UPSTREAM_CREDENTIALS = `${UPSTREAM}/credentials.yaml`;
+const exportsOf = (variables: Readonly<Record<string, string>>) =>
+  Object.entries(variables).map(([name, value]) => `export ${name}='${value}'`);
 
 /** clusterctl fetches the provider's own template, and a kustomization for each size adds what the plan does. */
-export function upstreamFiles(context: FleetContext): ConfigFile[] {
-  const {plan, tables} = context;
+export function upstreamFiles(context: FleetContext, sizes = templateSizes(context), changes: object[] = []) {
   const makers = clusterContextOf(context);
-  const sizes = templateSizes(plan).filter((size) => upstreamPath(size, context));
-  const upstream = makers?.infrastructure.upstream;
-  if (!makers || !upstream || !sizes.length) return [];
-  const manager = ownProvider(plan.scenario.provider)?.manager.toUpperCase();
-  const paths = sizes.map((size) => upstreamPath(size, context));
-  const lines = Object.entries(upstream.variables).map(([name, value]) => `export ${name}='${value}'\n`);
-  return [
-    configFile({
-      path: UPSTREAM_SCRIPT,
-      text: withPlanned(tables.scripts["clusters/upstream/build.sh"], {
-        provider: plan.scenario.provider,
-        sizes: `(${sizes.map(({id}) => id).join(" ")})`
-      }),
-      about: `Has clusterctl fetch the template that ${manager} ships and tests, and puts on top what the plan adds: ${formatList(paths.map(String))}. What it writes can lie in Git, but for filled-in credentials. Run it again after each upgrade of ${manager}.`
-    }),
-    configFile({
-      path: `${UPSTREAM}/variables.sh`,
-      text: `# shellcheck shell=bash disable=SC2016\n${lines.join("")}`,
-      about: `Values for the template of ${manager}, which build.sh reads. What the template asks for beside them stays a variable of each cluster; give it a value here if all clusters share it.`
-    }),
-    ...sizes.flatMap((size) => [
+  return sizes.flatMap((size): ConfigFile[] => {
+    const upstream = upstreamOf(size, context);
+    if (!makers || !upstream) return [];
+    const places = {provider: context.plan.scenario.provider, values: exportsOf(upstream.variables)};
+    const patches = [
+      ...upstream.leftOut.map((target) => ({target, patch: patchText({$patch: "delete"})})),
+      ...[...plannedChanges(size, makers, context), ...upstream.changes, ...changes].map(patchOf)
+    ];
+    return [
+      scriptFile("clusters/upstream/build.sh", context, {places}),
       configFile({
         path: `${UPSTREAM}/${size.id}/kustomization.yaml`,
-        text: kustomizationText({
-          resources: ["template.yaml", "health-checks.yaml"],
-          patches: [
-            ...upstream.leftOut.map((target) => ({target, patch: patchText({$patch: "delete"})})),
-            ...[...plannedChanges(size, makers, context), ...upstream.changes].map(patchOf)
-          ]
-        }),
-        about: `${size.title} by the template of ${manager}, which build.sh puts beside it. kubectl kustomize builds it again after a change.`,
+        text: kustomizationText({resources: ["template.yaml", "health-checks.yaml"], patches}),
+        about: `${size.title} by the provider's template, which build.sh puts beside it. Run that again after a change.`,
         values: [...size.values, ...makers.values]
       }),
       healthChecks(size, makers)
-    ])
-  ];
+    ];
+  });
+}
+
+export function upstreamVariables(context: FleetContext): ConfigFile[] {
+  const upstream = templateSizes(context).flatMap((size) => upstreamOf(size, context) ?? [])[0];
+  if (!upstream) return [];
+  const text = ["# shellcheck shell=bash disable=SC2016", ...exportsOf(upstream.variables), ""].join("\n");
+  const about =
+    "Values for the provider's template, which build.sh reads. What the template asks for beside them stays a variable of each cluster; give it a value here if all clusters share it.";
+  return [configFile({path: `${UPSTREAM}/variables.sh`, text, about})];
 }
 
 function plannedChanges({controlPlaneMachines, workers}: ClusterSize, makers: ClusterContext, context: FleetContext) {

@@ -1,9 +1,8 @@
-import type {scriptNames} from "../../catalog/tables.js";
 import {isMinor} from "../../catalog/versions.js";
 import {type ConfigFile, configFile} from "../config-file.js";
 import {type ConfigContext, managerNamespace, shardNumbers, variable} from "../context.js";
 import {argumentOf, changedOf} from "../flags.js";
-import {filledText, objectsOf, type Places, templateYaml} from "../yaml.js";
+import {filledText, objectsOf, type Places, scriptFile, templateYaml} from "../yaml.js";
 import {
   helpers,
   type Installed,
@@ -14,60 +13,30 @@ import {
   signsIn,
   versionVariable
 } from "./installed.js";
-import {allManagers, manifestsOf, patchFiles, shardFiles} from "./kustomize.js";
+import {allManagers, manifestsOf, patchFiles} from "./kustomize.js";
 import {affinityOf, missingFlags, replicasOf, resourcesOf, type TunedManager, tunedManagers} from "./settings.js";
 
-/** clusterctl and the Cluster API operator know one instance of each manager: shards have files of their own. */
-export function controllerFiles(context: ConfigContext): ConfigFile[] {
+/** The managers by Kustomize; clusterctl knows one instance of each, so that its script is for plans without shards. */
+export function kustomizeFiles(context: ConfigContext): ConfigFile[] {
   const managers = tunedManagers(context);
-  const fill = (name: (typeof scriptNames)[number]) =>
-    filledText(context.tables.scripts[name], installPlaces(managers, context));
-  const products = productsOf(managers, context);
-  const named = products.map(({called, minor}) => `${minor} of ${called}`).join(" and ");
-  const install = configFile({
-    path: "controllers/install.sh",
-    text: fill("controllers/install.sh"),
-    about:
-      "Installs cert-manager, the providers and the inventory by which clusterctl upgrades them, then runs patch-controllers.sh. clusterctl takes the variables of the provider, such as its credentials, from the environment."
-  });
+  const places = installPlaces(managers, context);
   return [
     ...patchFiles(managers, context),
     ...credentialsFile(managers, context),
-    configFile({
-      path: "controllers/fetch-components.sh",
-      text: fill("controllers/fetch-components.sh"),
-      about: `Fetches the manifests that the patches work on. Name the newest patch of ${named}: flags are only known to exist there. clusterctl takes the variables of the manifests, such as the address of the provider, from the environment.`
-    }),
-    ...(context.plan.management.shards > 1
-      ? shardFiles(managers, context)
+    scriptFile("controllers/fetch-components.sh", context, {places}),
+    ...(places.isSharded
+      ? [scriptFile("controllers/install-shards.sh", context, {places})]
       : [
           allManagers(managers, context),
-          install,
-          patchScript(managers, context),
-          operatorProviders(managers, context)
+          scriptFile("controllers/install.sh", context, {places}),
+          patchScript(context)
         ]),
     configFile({
       path: "controllers/README.md",
-      text: fill("readme/controllers.md"),
+      text: filledText(context.tables.scripts["readme/controllers.md"], places),
       about: "How to apply the patches, what is the default already, and what is not generated."
     })
   ];
-}
-
-/** What installs the managers of several shards; up.sh runs it. */
-export const shardScript = (context: ConfigContext): string =>
-  filledText(context.tables.scripts["controllers/install-shards.sh"], installPlaces(tunedManagers(context), context));
-
-/** For README.md: the versions that install.sh is given, or the commands for shards. */
-export function installCommands(context: ConfigContext): string[] {
-  const script = shardScript(context);
-  if (context.plan.management.shards > 1)
-    return script
-      .slice(script.indexOf("\n\n") + 2)
-      .trimEnd()
-      .split("\n");
-  const {clusterctlVersions} = installPlaces(tunedManagers(context), context);
-  return [`controllers/install.sh ${clusterctlVersions}   # the newest patches`];
 }
 
 function installPlaces(managers: readonly TunedManager[], context: ConfigContext): Places {
@@ -85,7 +54,6 @@ function installPlaces(managers: readonly TunedManager[], context: ConfigContext
     name: plan.scenario.provider,
     shards,
     isSharded: shards > 1,
-    noShards: shards <= 1,
     versions: products.map(({version}) => version).join(" "),
     arguments: products.map(argumentLine),
     clusterctlVersions: ofClusterctl.map(({version}) => version).join(" "),
@@ -93,7 +61,6 @@ function installPlaces(managers: readonly TunedManager[], context: ConfigContext
     hostOperator: hosts?.version,
     hostNamespace: hosts?.row.namespace,
     hostDeployment: hosts?.row.deployment,
-    noHosts: !versions.bmo, // Ironic has brought cert-manager
     resourceController: resourceController(managers, context),
     wanted: all.map((one) => `want ${one.kind} ${one.flag} ${quotedName(one)}`),
     fetched: [
@@ -126,7 +93,7 @@ function installPlaces(managers: readonly TunedManager[], context: ConfigContext
 const HOST_OPERATOR = "https://github.com/metal3-io/baremetal-operator/config";
 
 const argumentLine = ({variable: name, called, version}: ReturnType<typeof productsOf>[number], index: number) =>
-  `${name}=\${${index + 1}:?"the version of ${called}: ${version}, its newest patch"}`;
+  `${name}=\${${index + 1}:?"the version of ${called}: ${version}, or a newer patch"}`;
 
 const quotedName = ({manager, name}: Installed) => (manager ? `"${name}:$${versionVariable(manager)}"` : name);
 
@@ -178,13 +145,10 @@ function credentialCommand(managers: readonly TunedManager[], context: ConfigCon
   return `for namespace in ${[namespace, ...ofShards].join(" ")}; do envsubst <${CREDENTIALS} | kubectl -n "$namespace" apply -f -; done`;
 }
 
-function patchScript(managers: readonly TunedManager[], context: ConfigContext): ConfigFile {
-  const calls = managers.map((manager) => callOf(manager, context));
-  return configFile({
-    path: "controllers/patch-controllers.sh",
-    text: [context.tables.scripts["controllers/patch-controllers.sh"], ...calls, ""].join("\n"),
-    about:
-      "Flags, requests and placement of the managers, as the plan has them. clusterctl upgrade sets them back: run it again then.",
+export function patchScript(context: ConfigContext): ConfigFile {
+  const managers = tunedManagers(context);
+  return scriptFile("controllers/patch-controllers.sh", context, {
+    places: {calls: managers.map((manager) => callOf(manager, context))},
     values: managers.flatMap(({settings, environment, resources}) => [...settings, ...environment, ...resources])
   });
 }
@@ -208,7 +172,8 @@ function callOf(manager: TunedManager, context: ConfigContext): string {
 /** Their webhooks refuse templates of a ClusterClass without the gate: Cluster API, config/manager/manager.yaml. */
 const withTopology: readonly string[] = ["core", "kcp", "capd", "capim"];
 
-function operatorProviders(managers: readonly TunedManager[], context: ConfigContext): ConfigFile {
+export function operatorProviders(context: ConfigContext): ConfigFile {
+  const managers = tunedManagers(context);
   const all = installed(managers, context);
   const own = managerCredentials(context);
   const login = signsIn(managers, context);

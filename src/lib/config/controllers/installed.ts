@@ -1,3 +1,4 @@
+import type {Catalog} from "../../catalog/tables.js";
 import {hasReached, isMinor} from "../../catalog/versions.js";
 import {infrastructureProviders, ownProviders} from "../../catalog/vocabulary.js";
 import {hasOwnVersion} from "../../sizing/controllers.js";
@@ -54,24 +55,24 @@ export function helpers(managers: readonly TunedManager[], {plan, tables}: Confi
   ];
 }
 
-/** Flags are known at the newest patch of a minor; its first may lack some, as v0.3.0 of the Bare Metal Operator. */
-export const patchOf = (version: string) => (isMinor(version) ? `${version}.x` : version);
+/** Flags are known at the newest patch of a minor; the Bare Metal Operator has it in the branch of the minor. */
+export function releaseOf({component, version}: Pick<TunedManager, "component" | "version">, catalog: Catalog): string {
+  if (component === "bmo") return isMinor(version) ? `release-${version.slice(1)}` : version;
+  const product = hasOwnVersion(component) ? component : "capi";
+  return catalog.capiVersions.find((row) => row.component === product && row.version === version)?.patch ?? version;
+}
 
 /** The variable of the scripts that holds the version of a manager. */
 export const versionVariable = ({component}: Pick<TunedManager, "component">) =>
   component === "bmo" ? "operator" : hasOwnVersion(component) ? "provider" : "capi";
 
 /** What the scripts are given versions of, in this order. */
-export function productsOf(managers: readonly TunedManager[], {versions}: Pick<ConfigContext, "versions">) {
-  const versionOf = (variable: string) => managers.find((one) => versionVariable(one) === variable)?.version;
-  const products = [
-    {variable: "capi", called: "Cluster API", version: versions.capi},
-    {variable: "provider", called: "the provider", version: versionOf("provider")},
-    {variable: "operator", called: "the Bare Metal Operator", version: versionOf("operator")}
-  ];
-  return products.flatMap(({version, ...one}) =>
-    version ? [{...one, version: patchOf(version), minor: version}] : []
-  );
+export function productsOf(managers: readonly TunedManager[], {catalog}: Pick<ConfigContext, "catalog">) {
+  const products = {capi: "Cluster API", provider: "the provider", operator: "the Bare Metal Operator"};
+  return Object.entries(products).flatMap(([variable, called]) => {
+    const manager = managers.find((one) => versionVariable(one) === variable);
+    return manager ? [{variable, called, version: releaseOf(manager, catalog)}] : [];
+  });
 }
 
 /** What the manager of the plan's provider signs in with; undefined where it needs nothing. */

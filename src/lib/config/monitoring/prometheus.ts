@@ -135,7 +135,7 @@ export function prometheusFiles(context: FleetContext): ConfigFile[] {
 
 function placesOf({id, regionSlug: region}: Site, demand: Demand, context: FleetContext) {
   const {scrapeSeconds, centraliseMetrics} = context.plan.scenario;
-  const memory = memoryOf(demand);
+  const memory = memoryOf(demand, context);
   const parts = prometheusParts(context);
   const isBeyond = 2 * scrapeSeconds > LOOKBACK_SECONDS;
   return {
@@ -153,8 +153,7 @@ function placesOf({id, regionSlug: region}: Site, demand: Demand, context: Fleet
     memoryRequest: memory.requests,
     memoryLimit: memory.limits,
     storage: volumeOf(demand, context),
-    thanos: usesThanos(context.plan),
-    noThanos: !usesThanos(context.plan)
+    thanos: usesThanos(context.plan)
   };
 }
 
@@ -171,8 +170,18 @@ function partOf(demand: Demand, parts: number): Demand {
 }
 
 const millicores = (cores: number) => Math.max(100, Math.ceil(cores * 10) * 100);
-const memoryOf = (demand: Demand) =>
-  plannedMemory({component: "prometheus", figure: "prometheusMemoryGB", leastMiB: 512}, demand);
+
+/** A limit above what its node has would protect nothing: a tenth stays for the system. */
+function memoryOf(demand: Demand, {plan}: FleetContext) {
+  const node = plan.bill.find(
+    ({role, managementCluster}) => role === "observability" && managementCluster === demand.id
+  );
+  const {likely, high, low} = demand.prometheusMemoryGB;
+  const most = node ? Math.max(likely, (0.9 * node.memoryGiB.plan * 1_024) / MIB_PER_GB) : high;
+  const within = {...demand, prometheusMemoryGB: {low, likely, high: Math.min(high, most)}};
+  return plannedMemory({component: "prometheus", figure: "prometheusMemoryGB", leastMiB: 512}, within);
+}
+
 /** What the bill buys for it: a larger claim would find no room on the node's disk. */
 const volumeOf = ({prometheusDiskGB}: Demand, {plan, catalog}: FleetContext) =>
   `${Math.max(
@@ -198,7 +207,7 @@ function valuesOf(demand: Demand, context: FleetContext): ConfigValue[] {
       why: "As in the scenario",
       explain: "scenario.prometheusRetentionDays"
     }),
-    ...memoryOf(demand).values,
+    ...memoryOf(demand, context).values,
     plannedValue({
       ...own,
       name: "storage",
@@ -229,7 +238,7 @@ export function plannedMemory({component, figure, leastMiB}: Planned, demand: De
       source: "headroom",
       name: `resources.${kind}.memory`,
       value: amount(level),
-      why: `The ${level} estimate of the plan, rounded up`,
+      why: `The ${level} estimate of the plan, rounded up, as far as its node has room`,
       explain: `demand.managementClusters.${demand.id}.${figure}.${level}`
     })
   );
@@ -262,7 +271,8 @@ export function workloadMetricsFiles(context: FleetContext): ConfigFile[] {
         version: clusterApi(context).version,
         values: manifestText("clusters/metrics-agent-values.yaml", context, {
           interval: scrapeInterval(context).value,
-          replicas
+          replicas,
+          isFiltered: context.plan.scenario.metricsFilter === "filtered"
         })
       }
     })

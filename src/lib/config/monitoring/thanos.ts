@@ -1,32 +1,47 @@
 import {range} from "d3-array";
 import {usesThanos} from "../../sizing/figures.js";
-import {type ConfigFile, type ConfigValue, configFile} from "../config-file.js";
-import {type FleetContext, sitesOf} from "../context.js";
+import {type ConfigFile, type ConfigValue, joinedFile} from "../config-file.js";
+import {type FleetContext, type Site, sitesOf} from "../context.js";
 import {argumentOf, changedOf, componentVersion, isKnown, NEWEST_THANOS} from "../flags.js";
-import {manifestFile, manifestText, settingsOf, toYaml} from "../yaml.js";
+import {manifestFile, manifestText, scriptFile, settingsOf, toYaml} from "../yaml.js";
 import {prometheusPods} from "./prometheus.js";
 
-/** Each Prometheus has a sidecar; queries, store gateways and the compactor are there for the fleet. */
+/** What the fleet has once, as one file, and what each management cluster needs for it. */
 export function thanosFiles(context: FleetContext): ConfigFile[] {
   if (!usesThanos(context.plan)) return [];
-  const sites = sitesOf(context.plan);
-  const pods = prometheusPods(context).map((pod) => ({pod}));
-  const sidecars = sites.flatMap(({id}) => pods.map((pod) => ({id, ...pod})));
+  const about =
+    "Queries, store gateways and the compactor, once for the fleet, in the management cluster that keeps the metrics of all: put the addresses of the sidecars in, and run kubectl apply --server-side -f thanos.yaml.";
+  return [
+    joinedFile("thanos.yaml", about, fleetParts(context)),
+    scriptFile("metrics.sh", context),
+    objectStoreSecret(context)
+  ];
+}
+
+/** The same for a tree of kustomizations, each part in a file of its own. */
+export function thanosTree(context: FleetContext): ConfigFile[] {
+  if (!usesThanos(context.plan)) return [];
+  return [
+    ...sitesOf(context.plan).map((site) => sidecarFile(site, context)),
+    manifestFile("object-store/kustomization.yaml", context),
+    scriptFile("thanos/start-sidecar.sh", context, {values: thanosSettings("thanos-sidecar", context)}),
+    ...fleetParts(context),
+    manifestFile("thanos/kustomization.yaml", context)
+  ];
+}
+
+export function sidecarFile({id, path}: Site, context: FleetContext): ConfigFile {
+  const places = {id, pods: prometheusPods(context).map((pod) => ({pod}))};
+  return manifestFile("monitoring/thanos-sidecar.yaml", context, {path: `${path}/thanos-sidecar.yaml`, places});
+}
+
+function fleetParts(context: FleetContext): ConfigFile[] {
+  const sidecars = sitesOf(context.plan).flatMap(({id}) => prometheusPods(context).map((pod) => ({id, pod})));
   const endpoints = manifestText("thanos/endpoint-list.yaml", context, {sidecars, store: storeAddress(context)});
   return [
-    ...sites.map(({id, path}) =>
-      manifestFile("monitoring/thanos-sidecar.yaml", context, {
-        path: `${path}/thanos-sidecar.yaml`,
-        places: {id, pods}
-      })
-    ),
-    objectStoreSecret(context),
-    manifestFile("object-store/kustomization.yaml", context),
-    sidecarScript(context),
     manifestFile("thanos/endpoints.yaml", context, {places: {endpoints}}),
     manifestFile("thanos/certificate.yaml", context),
-    ...thanosParts.map((part) => thanosPart(part, context)),
-    manifestFile("thanos/kustomization.yaml", context)
+    ...thanosParts.map((part) => thanosPart(part, context))
   ];
 }
 
@@ -45,15 +60,6 @@ function objectStoreSecret(context: FleetContext): ConfigFile {
   const terabytes = Number(plan.demand.fleet.objectStorageTB.likely.toPrecision(3));
   return manifestFile("object-store/secret.yaml", context, {
     places: {terabytes, own, keyless: !own, ...Object.fromEntries(stores)}
-  });
-}
-
-function sidecarScript(context: FleetContext): ConfigFile {
-  return configFile({
-    path: "thanos/start-sidecar.sh",
-    text: context.tables.scripts["thanos/start-sidecar.sh"],
-    about: "The sidecar without the Prometheus operator.",
-    values: thanosSettings("thanos-sidecar", context)
   });
 }
 
@@ -88,12 +94,14 @@ const storeAddress = (context: FleetContext) =>
   `${sharesOf(context) ? "dns+thanos-stores" : "thanos-store"}.monitoring.svc:10901`;
 
 function thanosPart({name, role}: (typeof thanosParts)[number], context: FleetContext): ConfigFile {
-  const {plan, versions} = context;
+  const {plan, tables, versions} = context;
+  const version = versions.thanos ?? NEWEST_THANOS;
   const values = thanosSettings(`thanos-${name}`, context);
   const line = plan.bill.find((one) => one.role === role);
   return manifestFile(`thanos/${name}.yaml`, context, {
     places: {
-      version: versions.thanos ?? NEWEST_THANOS,
+      version,
+      tag: tables.configVersions.find(({id}) => id === `thanos-${version}`)?.patch ?? `${version}.0`,
       unpriced: !line,
       replicas: line?.instances ?? 1,
       shares: sharesOf(context),

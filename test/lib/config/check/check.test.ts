@@ -3,9 +3,8 @@ import {expect, test} from "vitest";
 import {parseAllDocuments, stringify, visit} from "yaml";
 import {checkFlags, checkText} from "../../../../src/lib/config/check/check.js";
 import {variable} from "../../../../src/lib/config/context.js";
-import {everyFile} from "../../../../src/lib/config/files.js";
 import {newest, tables} from "../../../config-context.js";
-import {fleetContextFor} from "../../../fleet-context.js";
+import {everyFile, fleetContextFor} from "../../../fleet-context.js";
 
 const check = (text: string, versions = {}) => checkText(text, {...newest, ...versions}, tables);
 const named = (text: string, versions = {}) =>

@@ -6,10 +6,9 @@ import {afterAll, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
 import {upstreamFiles} from "../../../../src/lib/config/clusters/templates.js";
 import {variable} from "../../../../src/lib/config/context.js";
-import {everyFile} from "../../../../src/lib/config/files.js";
 import {providers} from "../../../../src/lib/scenario/fields.js";
 import {writeFiles} from "../../../../src/system/write-files.js";
-import {fleetContextFor} from "../../../fleet-context.js";
+import {everyFile, fleetContextFor} from "../../../fleet-context.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-upstream-"));
 afterAll(() => rmSync(folder, {recursive: true, force: true}));
@@ -18,7 +17,7 @@ const pathsOf = (...fleet: Parameters<typeof fleetContextFor>) =>
   upstreamFiles(fleetContextFor(...fleet)).map(({path}) => path.replace("clusters/upstream/", ""));
 
 test("upstreamFiles(every provider) build on its own template, but for clusters in memory", () => {
-  const files = ["build.sh", "variables.sh", "cluster/kustomization.yaml", "cluster/health-checks.yaml"];
+  const files = ["build.sh", "cluster/kustomization.yaml", "cluster/health-checks.yaml"];
   for (const provider of providers)
     expect([provider, pathsOf({clusters: 60, provider})]).toEqual([provider, provider === "in-memory" ? [] : files]);
 });

@@ -4,7 +4,7 @@ import {join, resolve} from "node:path";
 import {expect, test} from "vitest";
 import {parse} from "yaml";
 import {freePort, inWorkspace, startServer, type Workspace} from "../../../../scripts/laboratory/processes.js";
-import {everyFile} from "../../../../src/lib/config/files.js";
+import {filesFor} from "../../../../src/lib/config/files.js";
 import {writeFiles} from "../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../fleet-context.js";
 
@@ -32,8 +32,8 @@ interface Member {
 
 /** Follows the first step of the README, with addresses of this machine. */
 async function followed({folder}: Workspace) {
-  const context = fleetContextFor({clusters: 900, basis: "guide", etcdMembers: 3}, {etcd: "v3.4"});
-  writeFiles(join(folder, "config"), everyFile(context));
+  const context = fleetContextFor({clusters: 900, basis: "guide", etcdMembers: 3, platform: "flux"}, {etcd: "v3.4"});
+  writeFiles(join(folder, "config"), filesFor(context));
   const programs = join(folder, "programs");
   mkdirSync(programs);
   for (const [name, text] of Object.entries(machines)) {
@@ -48,7 +48,7 @@ async function followed({folder}: Workspace) {
     })
   );
   const readme = readFileSync(join(folder, "config/README.md"), "utf8");
-  const [, commands = ""] = /### 1\. Start etcd.*\n\n```bash\n([^`]*)```/.exec(readme) ?? [];
+  const [, commands = ""] = /## Start etcd[^#]*?\n```bash\n([^`]*)```/.exec(readme) ?? [];
   const here = members.reduce(
     (text, {peer}, index) => text.replace(`https://10.0.0.${index + 1}:2380`, peer),
     commands

@@ -1,12 +1,11 @@
 import {expect, test} from "vitest";
 import {parse} from "yaml";
-import {kubeadmFiles} from "../../../../src/lib/config/control-plane.js";
+import {kubeadmFile} from "../../../../src/lib/config/control-plane.js";
 import {contextFor, kubernetesVersions} from "../../../config-context.js";
 
-test("kubeadmFiles(kubeadm) takes v1beta4 with a list of arguments from Kubernetes v1.31 on, v1beta3 with a map before", () => {
+test("kubeadmFile(stacked) takes v1beta4 with a list of arguments from Kubernetes v1.31 on, v1beta3 with a map before", () => {
   const stacked = (kubernetes: string) => {
-    const files = kubeadmFiles(contextFor({clusters: 60, machines: 1_200}, {kubernetes}));
-    return parse(files.find(({path}) => path === "kubeadm/stacked-etcd.yaml")?.text ?? "");
+    return parse(kubeadmFile("stacked", contextFor({clusters: 60, machines: 1_200}, {kubernetes})).text);
   };
   for (const kubernetes of kubernetesVersions) {
     const {apiVersion, etcd, apiServer} = stacked(kubernetes);
@@ -19,15 +18,14 @@ test("kubeadmFiles(kubeadm) takes v1beta4 with a list of arguments from Kubernet
   }
 });
 
-test("kubeadmFiles(external) has as many endpoints as the plan has members", () => {
+test("kubeadmFile(external) has as many endpoints as the plan has members", () => {
   for (const [basis, members] of [
     ["demand", 3],
     ["guide", 5]
   ] as const) {
     const context = contextFor({clusters: 400, machines: 9_000, basis});
     const line = context.plan.bill.find(({hostsEtcd}) => hostsEtcd);
-    const text = kubeadmFiles(context).find(({path}) => path === "kubeadm/external-etcd.yaml")?.text;
-    const {etcd} = parse(text ?? "");
+    const {etcd} = parse(kubeadmFile("external", context).text);
     expect([etcd.external.endpoints.length, line?.nodes.plan]).toEqual([members, members]);
     expect(etcd).not.toHaveProperty("local");
   }

@@ -4,10 +4,9 @@ import {tmpdir} from "node:os";
 import {dirname, join} from "node:path";
 import {afterAll, expect, test} from "vitest";
 import {parse} from "yaml";
-import {everyFile} from "../../../../src/lib/config/files.js";
 import {providers} from "../../../../src/lib/scenario/fields.js";
 import {writeFiles} from "../../../../src/system/write-files.js";
-import {fleetContextFor} from "../../../fleet-context.js";
+import {everyFile, fleetContextFor} from "../../../fleet-context.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-credentials-"));
 afterAll(() => rmSync(folder, {recursive: true, force: true}));

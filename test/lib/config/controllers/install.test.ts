@@ -6,14 +6,12 @@ import {Deployment} from "kubernetes-models/apps/v1/Deployment";
 import {expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {ownProvider} from "../../../../src/lib/catalog/vocabulary.js";
-import {controllerFiles} from "../../../../src/lib/config/controllers/install.js";
 import type {argumentOperations} from "../../../../src/lib/config/controllers/kustomize.js";
 import {tunedManagers} from "../../../../src/lib/config/controllers/settings.js";
-import {configFiles} from "../../../../src/lib/config/files.js";
 import {changedOf} from "../../../../src/lib/config/flags.js";
 import {explain} from "../../../../src/lib/plan/explain.js";
 import {providers} from "../../../../src/lib/scenario/fields.js";
-import {allVersions, contextFor} from "../../../config-context.js";
+import {allVersions, contextFor, controllerFiles, flagFiles} from "../../../config-context.js";
 import {catalog} from "../../../library.js";
 
 const large = {clusters: 400, machines: 9_000};
@@ -94,7 +92,7 @@ test("tunedManagers(any plan): requests and limits fit the nodes that the plan h
   expect(amounts(contextFor(fleets[0]), "limits.cpu")).toEqual([]); // one that is held back loses its lease
 });
 
-test("configFiles(plan): every explain path leads to a number", () => {
+test("flagFiles(plan): every explain path leads to a number", () => {
   for (const scenario of [
     {clusters: 60},
     {...large, rttMs: 80},
@@ -102,7 +100,7 @@ test("configFiles(plan): every explain path leads to a number", () => {
     {clusters: 3_000}
   ] as const) {
     const context = contextFor(scenario);
-    const paths = configFiles(context).flatMap(({values}) => values.flatMap(({explain: path}) => path ?? []));
+    const paths = flagFiles(context).flatMap(({values}) => values.flatMap(({explain: path}) => path ?? []));
     expect(paths.length).toBeGreaterThan(10);
     for (const path of new Set(paths)) expect(explain(context.plan, catalog, path).value, path).toBeTypeOf("number");
   }
@@ -273,13 +271,13 @@ test("tunedManagers(aws, gcp, azure, in-memory) has workers by clusters and mach
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-config-"));
 
-test("configFiles(scripts) pass bash -n and shellcheck", () => {
+test("flagFiles(scripts) pass bash -n and shellcheck", () => {
   const found = spawnSync("shellcheck", ["--version"]).status;
   expect(found, "shellcheck is missing: install Debian's shellcheck").toBe(0);
   const others = providers.map((provider) => ({...large, provider}));
   const scripts = [{clusters: 5}, {...large, layout: "sharded"} as const, ...others].flatMap((scenario) =>
     ["v1.3", "v1.14"].flatMap((capi) =>
-      configFiles(contextFor(scenario, {capi})).filter(({language}) => language === "shell")
+      flagFiles(contextFor(scenario, {capi})).filter(({language}) => language === "shell")
     )
   );
   const texts = [...new Set(scripts.map(({text}) => text))];

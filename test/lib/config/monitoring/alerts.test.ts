@@ -218,7 +218,7 @@ function testOf({alert, expr, labels}: Rule, which: keyof AlertCase, everyMinute
 
 /** A sample only every so many minutes, as promtool writes it: of 0+2x9 every third minute is 0 _ _ 6 _ _ 12 _ _ 18. */
 function thinned(values: string, everyMinutes: number): string {
-  const [, first = "", step = "0", count = ""] = /^([\d.]+)(?:\+([\d.]+))?x(\d+)$/.exec(values) ?? [];
+  const [, first = "", step = "0", count = ""] = /^(-?[\d.]+)(?:\+([\d.]+))?x(\d+)$/.exec(values) ?? [];
   if (everyMinutes === 1 || !count) return values;
   const at = (minute: number) => (minute % everyMinutes ? "_" : Number(first) + minute * Number(step));
   return Array.from({length: Number(count) + 1}, (_, minute) => at(minute)).join(" ");

@@ -2,10 +2,9 @@ import {expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {clusterTemplates} from "../../../../src/lib/config/clusters/templates.js";
 import type {ConfigVersions} from "../../../../src/lib/config/context.js";
-import {everyFile} from "../../../../src/lib/config/files.js";
 import {stackValues, stateMetricsFiles} from "../../../../src/lib/config/monitoring/kube-state-metrics.js";
 import {capiVersions} from "../../../../src/lib/scenario/fields.js";
-import {everyCase, fleetContextFor} from "../../../fleet-context.js";
+import {everyCase, everyFile, fleetContextFor} from "../../../fleet-context.js";
 import {operations, verify} from "../../../library.js";
 import {stateMetricsProblem} from "../../../state-metrics-schema.js";
 
@@ -56,7 +55,7 @@ test("stateMetricsFiles(every case) defines each capi_ metric that a rule, a pan
   expect(named(asked).size).toBeGreaterThanOrEqual(5);
   for (const {name, context} of everyCase()) {
     const defined = new Set(metricsOf(context.versions).map(({full}) => full));
-    const generated = everyFile(context).filter(({path}) => !path.includes("kube-state-metrics"));
+    const generated = everyFile(context).filter(({path}) => !/kube-state-metrics|^management\//.test(path)); // which define them
     const texts = generated.map(({text}) => text).join("\n");
     expect([name, [...named(`${asked}\n${texts}`)].filter((metric) => !defined.has(metric))]).toEqual([name, []]);
   }

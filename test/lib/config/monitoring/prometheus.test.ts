@@ -2,11 +2,10 @@ import {PodMonitor} from "@kubernetes-models/prometheus-operator/monitoring.core
 import {ServiceMonitor} from "@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/ServiceMonitor";
 import {expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {everyFile} from "../../../../src/lib/config/files.js";
 import {monitorFiles, prometheusFiles} from "../../../../src/lib/config/monitoring/prometheus.js";
 import {manifestFile} from "../../../../src/lib/config/yaml.js";
 import type {providers} from "../../../../src/lib/scenario/fields.js";
-import {everyCase, fleetContextFor} from "../../../fleet-context.js";
+import {everyCase, everyFile, fleetContextFor} from "../../../fleet-context.js";
 
 /** The documents of a plan's files by their paths. */
 function filesOf(scenario: Parameters<typeof fleetContextFor>[0]) {
@@ -34,7 +33,7 @@ test("etcdMetricsFiles(etcd of its own): Prometheus reads every member where sta
     expect(metadata.namespace).toBe(prometheus.metadata.namespace);
     expect(targets.map((target: string) => `https://${target.replace("2381", "2379")}`)).toEqual(endpoints);
   }
-  expect(files.get("README.md")).toContain("-f regions/region-1/mc1/etcd-metrics.yaml");
+  expect(files.get("README.md")).toContain("`regions/region-1/mc1/etcd-metrics.yaml`");
 });
 
 test("monitorFiles(every preset, provider and version) passes the operator's schemas", () => {

@@ -2,7 +2,7 @@ import {expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {flagOf, isDeprecated, NEWEST_THANOS} from "../../../../src/lib/config/flags.js";
 import {prometheusFiles, workloadMetricsFiles} from "../../../../src/lib/config/monitoring/prometheus.js";
-import {thanosFiles, thanosSettings} from "../../../../src/lib/config/monitoring/thanos.js";
+import {thanosSettings, thanosTree} from "../../../../src/lib/config/monitoring/thanos.js";
 import {tables} from "../../../config-context.js";
 import {fleetContextFor} from "../../../fleet-context.js";
 
@@ -37,9 +37,9 @@ test("thanosSettings(compact) keeps the resolutions of the scenario, and says wh
   expect(flags({resolutions: 2})["--retention.resolution-1h"]).toContain("cannot be turned off one by one");
 });
 
-test("thanosFiles(regional) lets Thanos Query in from another cluster: an address, and certificates of one authority", () => {
+test("thanosTree(regional) lets Thanos Query in from another cluster: an address, and certificates of one authority", () => {
   const context = fleetContextFor({clusters: 1_800, machines: 45_000, centraliseMetrics: true});
-  const files = [...prometheusFiles(context), ...thanosFiles(context)];
+  const files = [...prometheusFiles(context), ...thanosTree(context)];
   const documents = (path: string) =>
     parseAllDocuments(files.find((file) => file.path === path)?.text ?? "").map((document) => document.toJS());
   const [issuer, shown] = documents("thanos/certificate.yaml");
@@ -67,10 +67,10 @@ test("thanosFiles(regional) lets Thanos Query in from another cluster: an addres
   }
 });
 
-test("thanosFiles(large) asks every part of a Prometheus that is split, of which each node of the bill has two", () => {
+test("thanosTree(large) asks every part of a Prometheus that is split, of which each node of the bill has two", () => {
   const fleet = {clusters: 1_800, machines: 45_000, centraliseMetrics: true, metricsFilter: "all"} as const;
   const context = fleetContextFor(fleet);
-  const files = [...thanosFiles(context), ...prometheusFiles(context), ...workloadMetricsFiles(context)];
+  const files = [...thanosTree(context), ...prometheusFiles(context), ...workloadMetricsFiles(context)];
   const textOf = (end: string) => files.find(({path}) => path.endsWith(end))?.text ?? "";
   const [{spec}] = parseAllDocuments(textOf("/prometheus.yaml")).map((document) => document.toJS());
   const nodes = context.plan.bill.find(({role}) => role === "observability")?.nodes.plan;
@@ -82,9 +82,9 @@ test("thanosFiles(large) asks every part of a Prometheus that is split, of which
   expect(textOf("/remote-write.yaml")).toContain("% -shard-1;");
 });
 
-test("thanosFiles(as many stores as the plan orders) puts each part of the blocks into two of them, and asks them all", () => {
+test("thanosTree(as many stores as the plan orders) puts each part of the blocks into two of them, and asks them all", () => {
   const context = fleetContextFor({clusters: 300, machines: 7_500, centraliseMetrics: true, metricsFilter: "all"});
-  const texts = new Map(thanosFiles(context).map(({path, text}) => [path, text]));
+  const texts = new Map(thanosTree(context).map(({path, text}) => [path, text]));
   const [set, , shares, service] = parseAllDocuments(texts.get("thanos/store.yaml") ?? "").map((one) => one.toJS());
   const stores = context.plan.bill.find(({role}) => role === "thanos-store")?.instances ?? 0;
   expect(stores).toBeGreaterThan(2);

@@ -1,5 +1,7 @@
 import {expect, test} from "vitest";
+import {parse, parseAllDocuments} from "yaml";
 import {inWorkspace} from "../../../../scripts/laboratory/processes.js";
+import {workloadMetricsFiles} from "../../../../src/lib/config/monitoring/prometheus.js";
 import {fleetContextFor} from "../../../fleet-context.js";
 import {authority, labelsFound, startMetrics} from "../../../workload-metrics.js";
 
@@ -9,5 +11,27 @@ test("workloadMetricsFiles(plan): a real Prometheus agent sends through a real n
     const {url} = await startMetrics(workspace, context, authority(workspace));
     const found = () => labelsFound(url, 'up{cluster="first"}');
     await expect.poll(found, {timeout: 120_000, interval: 1_000}).toMatchObject([{job: "own"}]);
+    expect(await labelsFound(url, '{__name__=~"go_.*"}')).toEqual([]); // which the agent has of itself, and no dashboard asks for
   });
+});
+
+test("workloadMetricsFiles(plan): agents filter as the plan counts, and send again what the door has turned away", () => {
+  const writesOf = (metricsFilter: "filtered" | "all") => {
+    const [, agent] = workloadMetricsFiles(fleetContextFor({clusters: 60, centraliseMetrics: true, metricsFilter}));
+    return parse(parseAllDocuments(agent?.text ?? "")[0]?.toJS().spec.valuesTemplate).prometheus.prometheusSpec
+      .remoteWrite;
+  };
+  expect(writesOf("all").map(Object.keys)).toEqual(Array(2).fill(["url", "tlsConfig", "queueConfig"]));
+  for (const {queueConfig, writeRelabelConfigs} of writesOf("filtered")) {
+    expect(queueConfig).toEqual({retryOnRateLimit: true});
+    const isKept = (metric: string) => new RegExp(`^(?:${writeRelabelConfigs[0].regex})$`).test(metric);
+    const kept = [
+      "container_memory_working_set_bytes",
+      "kube_node_status_condition",
+      "etcd_mvcc_db_total_size_in_bytes"
+    ];
+    expect([...kept, "apiserver_request_duration_seconds_bucket", "container_fs_reads_total"].filter(isKept)).toEqual(
+      kept
+    );
+  }
 });

@@ -1,0 +1,44 @@
+# How each platform gets into a management cluster. `install` is shell of up.sh, `needs` a line of the README, and `delivery` the
+# file by which it brings clusters from Git, with what the README says of it. An `installer` makes the management cluster itself,
+# with Cluster API and a Prometheus of its own.
+
+# Source: argo-helm, charts/argo-cd.
+- id: argo-cd
+  install: |-
+    if [[ $site == "${sites[0]}" ]]; then # one serves all management clusters
+      chart argocd argo-cd argo-cd https://argoproj.github.io/argo-helm 10.11.0 argocd
+    fi
+  delivery: {file: argo-cd.yaml, how: "put its address into `argo-cd.yaml`, and apply that"}
+
+# Flux keeps itself in Git, where its version changes by a commit. Source: fluxcd.io/flux/installation.
+- id: flux
+  delivery:
+    file: flux.yaml
+    how: run `flux bootstrap git --url=ssh://ADDRESS --path=flux/((firstSite))` unless Flux follows this repository already, and apply `flux.yaml`
+
+# Without the Cluster API that it brings, as two in one cluster would work on the same objects. Source: Rancher, its chart.
+- id: rancher
+  asks: [RANCHER_HOSTNAME]
+  install: |-
+    chart rancher rancher rancher https://releases.rancher.com/server-charts/stable "" cattle-system --set "hostname=$RANCHER_HOSTNAME" \
+      --set 'extraEnv[0].name=CATTLE_FEATURES' --set 'extraEnv[0].value=turtles=false\,embedded-cluster-api=false'
+
+# Its Prometheus finds rules and monitors by these labels. It reads no scheduler, and its kube-state-metrics no Clusters and
+# Machines: what asks for these would be silent for ever. Source: kommander-applications v2.17.1, kube-prometheus-stack 82.13.6;
+# docs.d2iq.com, nkp create cluster nutanix.
+- id: nkp
+  asks: &nkp-variables [CSI_STORAGE_CONTAINER, MANAGEMENT_CLUSTER_NAME, MANAGEMENT_ENDPOINT_IP, MANAGEMENT_LOAD_BALANCER_RANGE, NKP_IMAGE, NUTANIX_ENDPOINT, NUTANIX_PASSWORD, NUTANIX_PRISM_ELEMENT_CLUSTER_NAME, NUTANIX_SUBNET_NAME, NUTANIX_USER, SSH_PUBLIC_KEY_FILE, WORKSPACE_NAMESPACE]
+  installer: &nkp
+    namespace: kommander-default-workspace
+    labels: {release: kube-prometheus-stack, prometheus.kommander.d2iq.io/select: "true"}
+    unread: '\b(?:scheduler|capi_(?:cluster|machine)(?!_cache)[a-z]*)_'
+    addresses: CONTROL_PLANE_ENDPOINT_HOST=10.0.0.10 LOAD_BALANCER_RANGE=10.0.0.20-10.0.0.29
+    variables: |-
+      nutanix=(
+        --endpoint "https://$NUTANIX_ENDPOINT:9440" --csi-storage-container "$CSI_STORAGE_CONTAINER"
+        --ssh-public-key-file "$SSH_PUBLIC_KEY_FILE"
+        --control-plane-prism-element-cluster "$NUTANIX_PRISM_ELEMENT_CLUSTER_NAME" --control-plane-subnets "$NUTANIX_SUBNET_NAME" --control-plane-vm-image "$NKP_IMAGE"
+        --worker-prism-element-cluster "$NUTANIX_PRISM_ELEMENT_CLUSTER_NAME" --worker-subnets "$NUTANIX_SUBNET_NAME" --worker-vm-image "$NKP_IMAGE"
+      )
+      management=(--control-plane-replicas ((controlCount)) --control-plane-vcpus ((controlVcpu)) --control-plane-memory ((controlGiB))((if workerCount:  --worker-replicas ((workerCount)) --worker-vcpus ((workerVcpu)) --worker-memory ((workerGiB)))))
+- {id: nkp-starter, asks: *nkp-variables, installer: *nkp}

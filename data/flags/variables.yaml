@@ -1,0 +1,92 @@
+# What variables.sh says of each variable: what it is, an example, and a command that finds it. `optional` ones may stay empty,
+# `secret` ones come from the environment, and those `elsewhere` are not asked for there. Charts have their versions in addons.csv.
+
+- {id: ALERTS_CHAT_URL, about: Webhook that gets warnings, optional: true, secret: true}
+- {id: ALERTS_HEARTBEAT_URL, about: "Webhook that hears every five minutes that alerts work, and tells somebody when it does not", optional: true, secret: true}
+- {id: ALERTS_ON_CALL_URL, about: Webhook that gets critical alerts, optional: true, secret: true}
+- {id: ETCD_SNAPSHOT_TARGET, about: "Where the daily snapshot of etcd goes, as rclone names a place; a folder of its own for each management cluster", example: ":s3,provider=AWS,env_auth=true,region=eu-west-1:BUCKET/mc1", optional: true, secret: true}
+- {id: KUBERNETES_VERSION, about: "Version of the workload clusters, from ((workloadFrom)) to ((workloadTo)), which their image has", example: "((workloadTo)).1"}
+- {id: KUBE_VIP_IMAGE, about: "Image of kube-vip, which holds the address of each API server", example: "ghcr.io/kube-vip/kube-vip:v0.8.10"}
+- {id: RANCHER_HOSTNAME, about: Name at which Rancher answers, example: rancher.example.com}
+- {id: CALICO_VERSION, about: Version of Calico's chart, optional: true}
+- {id: AWS_CCM_CHART_VERSION, about: Version of the chart of the cloud controller manager, optional: true}
+- {id: AWS_EBS_CSI_CHART_VERSION, about: Version of the chart for disks; the newest of the day where it is empty, optional: true}
+- {id: AZUREDISK_CSI_CHART_VERSION, about: Version of the chart for disks; the newest of the day where it is empty, optional: true}
+- {id: CLOUD_PROVIDER_AZURE_CHART_VERSION, about: Version of the chart of the cloud provider; the newest of the day where it is empty, optional: true}
+- {id: GCP_CCM_VERSION, about: Tag of the image of the cloud controller manager, optional: true}
+- {id: OPENSTACK_CCM_CHART_VERSION, about: Version of the chart of the cloud controller manager, optional: true}
+- {id: OBJECT_STORE_BUCKET, about: Bucket in which Thanos keeps metrics, example: fleet-metrics}
+- {id: OBJECT_STORE_ENDPOINT, about: "Host and port of the object store, without https://", example: "objects.example.com:443"}
+- {id: OBJECT_STORE_ACCESS_KEY, about: Access key that may read and write the bucket, secret: true}
+- {id: OBJECT_STORE_SECRET_KEY, about: Secret of that access key, secret: true}
+- {id: AWS_B64ENCODED_CREDENTIALS, about: What CAPA signs in with, find: clusterawsadm bootstrap credentials encode-as-profile, secret: true}
+- {id: AWS_CONTROL_PLANE_MACHINE_TYPE, about: Instance type of control-plane machines, example: m6i.large}
+- {id: AWS_NODE_MACHINE_TYPE, about: Instance type of workers, example: m6i.xlarge}
+- {id: AWS_IMAGE_ACCOUNT, about: "Account that has your images, named capa-ami-*", example: "123456789012", find: aws sts get-caller-identity --query Account}
+- {id: AWS_REGION, about: Region of the clusters, example: eu-west-1, find: aws configure get region}
+- {id: AWS_SSH_KEY_NAME, about: Key pair of EC2 in that region, example: fleet, find: aws ec2 describe-key-pairs}
+- {id: KUBERNETES_AWS_CCM_VERSION, about: "Tag of the cloud controller manager, of the same minor as Kubernetes", example: "((workloadTo)).0"}
+- {id: AZURE_CLIENT_ID, about: "Client id of an identity that somebody has made for CAPZ; where it is empty, up.sh makes one", find: az identity list, optional: true}
+- {id: AZURE_NODE_IDENTITY_NAME, about: "Identity that somebody has made for control-plane machines; where it is empty, cluster.sh makes one for each cluster", find: az identity list, optional: true}
+- {id: AZURE_IDENTITY_RESOURCE_GROUP, about: "Resource group that is there, for the identities", example: fleet-identities, find: az group list}
+- {id: CLUSTER_IDENTITY_NAME, about: "Name of CAPZ's identity, in Azure and in the management cluster", example: cluster-api}
+- {id: AZURE_CONTROL_PLANE_MACHINE_TYPE, about: Size of control-plane machines, example: Standard_D2s_v5, find: az vm list-skus --location LOCATION}
+- {id: AZURE_NODE_MACHINE_TYPE, about: Size of workers, example: Standard_D4s_v5, find: az vm list-skus --location LOCATION}
+- {id: AZURE_IMAGE_ID, about: Id of your image for the Kubernetes version, example: "/subscriptions/ID/resourceGroups/GROUP/providers/Microsoft.Compute/images/NAME", find: az image list}
+- {id: AZURE_LOCATION, about: Region of the clusters, example: westeurope, find: az account list-locations}
+- {id: AZURE_SSH_PUBLIC_KEY_B64, about: "Public key for the machines, in base64", find: "base64 -w0 <~/.ssh/id_rsa.pub"}
+- {id: AZURE_STORAGE_ACCOUNT, about: Storage account in which Thanos keeps metrics, example: fleetmetrics, find: az storage account list}
+- {id: AZURE_SUBSCRIPTION_ID, about: Subscription of the clusters, find: az account show --query id}
+- {id: AZURE_TENANT_ID, about: Tenant of that subscription, find: az account show --query tenantId}
+- {id: GCP_B64ENCODED_CREDENTIALS, about: "Key of the service account that CAPG signs in with, in base64", find: "base64 -w0 <KEY.json", secret: true}
+- {id: GCP_CONTROL_PLANE_MACHINE_TYPE, about: Machine type of control planes, example: n2-standard-2, find: gcloud compute machine-types list}
+- {id: GCP_NODE_MACHINE_TYPE, about: Machine type of workers, example: n2-standard-4, find: gcloud compute machine-types list}
+- {id: GCP_NETWORK_NAME, about: "Network of the clusters, with a Cloud NAT", example: default, find: gcloud compute networks list}
+- {id: GCP_PROJECT, about: Id of the project, example: fleet-123456, find: gcloud config get project}
+- {id: GCP_REGION, about: Region of the clusters, example: europe-west4, find: gcloud compute regions list}
+- {id: IMAGE_ID, about: Your image for the Kubernetes version, example: projects/PROJECT/global/images/NAME, find: gcloud compute images list --no-standard-images}
+- {id: IMAGE_URL, about: Where Ironic fetches the qcow2 image for the Kubernetes version, example: "http://10.0.0.2/images/node.qcow2"}
+- {id: IMAGE_CHECKSUM, about: "SHA-256 of that image, or the address of a file with it", find: sha256sum node.qcow2}
+- {id: NUTANIX_ENDPOINT, about: "Name or address of Prism Central, without https:// and port", example: prism.example.com}
+- {id: NUTANIX_USER, about: User of Prism Central who may make machines, secret: true}
+- {id: NUTANIX_PASSWORD, about: Password of that user, secret: true}
+- {id: NUTANIX_PRISM_ELEMENT_CLUSTER_NAME, about: "Cluster of Prism Element that runs the machines, as Prism Central lists it", example: pe-1}
+- {id: NUTANIX_SUBNET_NAME, about: "Subnet of the machines, as Prism Central lists it", example: kubernetes}
+- {id: NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME, about: "Image for the Kubernetes version, as Prism Central lists it", example: ubuntu-2404-kube-((workloadTo)).1}
+- {id: NUTANIX_SSH_AUTHORIZED_KEY, about: Public key for the machines, find: "cat ~/.ssh/id_ed25519.pub"}
+- {id: CSI_STORAGE_CONTAINER, about: Storage container of Prism Element for volumes, example: default-container}
+- {id: MANAGEMENT_CLUSTER_NAME, about: Name of the management cluster, example: management}
+- {id: MANAGEMENT_ENDPOINT_IP, about: "Address of its API server, in the subnet and of nothing else", example: "10.0.0.5"}
+- {id: MANAGEMENT_LOAD_BALANCER_RANGE, about: "Addresses for its load balancers, likewise", example: "10.0.0.6-10.0.0.9"}
+- {id: NKP_IMAGE, about: "Image of NKP's nodes for your release, as Prism Central lists it", example: nkp-rocky-VERSION.qcow2}
+- {id: SSH_PUBLIC_KEY_FILE, about: File with the public key for the machines, example: "$HOME/.ssh/id_ed25519.pub"}
+- {id: WORKSPACE_NAMESPACE, about: Namespace of the workspace that clusters are made in, find: nkp get workspaces, value: kommander-default-workspace}
+- {id: OPENSTACK_CLOUD, about: Name of the cloud in clouds.yaml, example: openstack}
+- {id: OPENSTACK_CLOUD_YAML_B64, about: "clouds.yaml with that cloud alone, in base64", find: source env.rc clouds.yaml CLOUD, secret: true}
+- {id: OPENSTACK_CLOUD_PROVIDER_CONF_B64, about: "cloud.conf of the cloud controller manager, in base64", find: source env.rc clouds.yaml CLOUD, secret: true}
+- {id: OPENSTACK_CLOUD_CACERT_B64, about: "Authority of the cloud's certificate, in base64; an empty line where it is a public one", find: source env.rc clouds.yaml CLOUD, value: "Cg=="}
+- {id: OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR, about: "Flavor of control-plane machines, with a fast disk", example: m1.medium, find: openstack flavor list}
+- {id: OPENSTACK_NODE_MACHINE_FLAVOR, about: Flavor of workers, example: m1.large, find: openstack flavor list}
+- {id: OPENSTACK_DNS_NAMESERVERS, about: Address of a name server for the machines, example: "10.0.0.53"}
+- {id: OPENSTACK_EXTERNAL_NETWORK_ID, about: Id of the network with floating addresses, find: openstack network list --external}
+- {id: OPENSTACK_FAILURE_DOMAIN, about: Availability zone of the workers, example: nova, find: openstack availability zone list --compute}
+- {id: OPENSTACK_IMAGE_NAME, about: Image for the Kubernetes version, example: ubuntu-2404-kube-((workloadTo)).1, find: openstack image list}
+- {id: OPENSTACK_SSH_KEY_NAME, about: Key pair for the machines, example: fleet, find: openstack keypair list}
+- {id: CPI_IMAGE_K8S_VERSION, about: "Tag of the vSphere cloud provider, of the same minor as Kubernetes", example: "((workloadTo)).0"}
+- {id: VSPHERE_SERVER, about: "Name or address of vCenter, without https://", example: vcenter.example.com}
+- {id: VSPHERE_USERNAME, about: "User of vCenter who may make machines, as user@domain", secret: true}
+- {id: VSPHERE_PASSWORD, about: Password of that user, secret: true}
+- {id: VSPHERE_TLS_THUMBPRINT, about: "Thumbprint of vCenter's certificate, with colons", find: govc about.cert -k -thumbprint}
+- {id: VSPHERE_DATACENTER, about: Datacenter of the machines, example: dc-1, find: govc find / -type d}
+- {id: VSPHERE_DATASTORE, about: Datastore of their disks, example: datastore-1, find: govc find / -type s}
+- {id: VSPHERE_NETWORK, about: "Their network, with DHCP", example: VM Network, find: govc find / -type n}
+- {id: VSPHERE_TEMPLATE, about: "Template for the Kubernetes version, with a snapshot", example: ubuntu-2404-kube-((workloadTo)).1, find: govc find / -type m -config.template true}
+- {id: VSPHERE_SSH_AUTHORIZED_KEY, about: Public key for the machines, find: "cat ~/.ssh/id_ed25519.pub"}
+- {id: VSPHERE_FOLDER, about: Folder of the machines, example: fleet, find: govc find / -type f, optional: true}
+- {id: VSPHERE_RESOURCE_POOL, about: Their resource pool, example: "/dc-1/host/cluster-1/Resources", find: govc find / -type p, optional: true}
+- {id: VSPHERE_STORAGE_POLICY, about: Storage policy of their disks, example: vSAN Default Storage Policy, find: govc storage.policy.ls, optional: true}
+- {id: CLUSTER_NAME, about: Given to cluster.sh, elsewhere: true}
+- {id: CONTROL_PLANE_ENDPOINT_HOST, about: Exported for each cluster, elsewhere: true}
+- {id: CONTROL_PLANE_KIND, about: Exported for each cluster whose control plane is hosted, elsewhere: true}
+- {id: MANAGEMENT_ENDPOINT, about: Exported where kubeadm sets up the control plane, elsewhere: true}
+- {id: METRICS_ENDPOINT, about: Found by metrics.sh, elsewhere: true}

@@ -1,0 +1,47 @@
+# Takes a snapshot of etcd every night, on whichever control-plane node there is, and copies it to the place that the
+# Secret etcd-snapshot names: an upgrade replaces these machines. Have the bucket delete old ones.
+
+# The image of etcd has no shell, and its keys belong to root. Source: kubeadm, phases/certs/certlist.go.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: etcd-snapshot
+  namespace: kube-system
+spec:
+  schedule: 17 2 * * *
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      activeDeadlineSeconds: 7200
+      backoffLimit: 2
+      template:
+        spec:
+          restartPolicy: Never
+          hostNetwork: true
+          automountServiceAccountToken: false
+          nodeSelector: {node-role.kubernetes.io/control-plane: ""}
+          tolerations: [{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}]
+          securityContext: {runAsUser: 0}
+          initContainers:
+            - name: snapshot
+              image: gcr.io/etcd-development/etcd:((etcd)).0
+              command: [/usr/local/bin/etcdctl, snapshot, save, /snapshot/etcd.db]
+              env:
+                - {name: ETCDCTL_ENDPOINTS, value: "https://127.0.0.1:2379"}
+                - {name: ETCDCTL_CACERT, value: /etc/kubernetes/pki/etcd/ca.crt}
+                - {name: ETCDCTL_CERT, value: /etc/kubernetes/pki/etcd/healthcheck-client.crt}
+                - {name: ETCDCTL_KEY, value: /etc/kubernetes/pki/etcd/healthcheck-client.key}
+              resources: {requests: {cpu: 100m, memory: 128Mi}}
+              volumeMounts:
+                - {name: certificates, mountPath: /etc/kubernetes/pki/etcd, readOnly: true}
+                - {name: snapshot, mountPath: /snapshot}
+          containers:
+            - name: upload
+              image: rclone/rclone:1.68.2
+              command: [sh, -c, 'rclone copyto /snapshot/etcd.db "$TARGET/etcd-`date -u +%Y%m%dT%H%M%SZ`.db"']
+              env: [{name: TARGET, valueFrom: {secretKeyRef: {name: etcd-snapshot, key: target}}}]
+              resources: {requests: {cpu: 100m, memory: 128Mi}}
+              volumeMounts: [{name: snapshot, mountPath: /snapshot, readOnly: true}]
+          volumes:
+            - {name: certificates, hostPath: {path: /etc/kubernetes/pki/etcd, type: Directory}}
+            - {name: snapshot, emptyDir: {}}

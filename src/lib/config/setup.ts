@@ -1,0 +1,149 @@
+import {managementMachines, managementSize} from "./bootstrap.js";
+import {clusterTimeout} from "./clusters/creation.js";
+import {type ClusterSize, clusterSizes, templateSizes, workersOf} from "./clusters/sizes.js";
+import {infrastructureOf, upstreamOf} from "./clusters/templates.js";
+import {bashList, type ConfigFile} from "./config-file.js";
+import {
+  clusterNamespaces,
+  type FleetContext,
+  hasStackedEtcd,
+  installerOf,
+  platformSetupOf,
+  sitesOf
+} from "./context.js";
+import {accountsOf} from "./control-plane.js";
+import {installed, managerCredentials, releaseOf, resourceController} from "./controllers/installed.js";
+import {tunedManagers} from "./controllers/settings.js";
+import {OWN_PROMETHEUS} from "./monitoring/objects.js";
+import type {PartName} from "./parts.js";
+import {controlPlaneProviderOf} from "./providers.js";
+import {clusterApi, supportOf} from "./versions.js";
+import {filledIn, namesIn, scriptFile} from "./yaml.js";
+
+/** The three steps: variables.sh for what the planned files ask for, up.sh, and cluster.sh where it can make a cluster. */
+export function setupScripts(planned: readonly ConfigFile[], added: readonly PartName[], context: FleetContext) {
+  return [
+    variablesFile(planned, added, context),
+    upScript(context),
+    ...(madeSizes(context).length ? [clusterScript(context)] : [])
+  ];
+}
+
+/** The sizes that cluster.sh makes clusters of. */
+export function madeSizes(context: FleetContext): ClusterSize[] {
+  if (!infrastructureOf(context)) return [];
+  return controlPlaneProviderOf(context)?.flavor ? clusterSizes(context.plan) : templateSizes(context);
+}
+
+function upScript(context: FleetContext): ConfigFile {
+  const {plan, tables} = context;
+  const managers = tunedManagers(context);
+  const {tools = [], checks, signIn} = infrastructureOf(context) ?? {};
+  const hosts = managers.find(({component}) => component === "bmo")?.row;
+  const accounts = managers.flatMap((one) => (one.manager === "infrastructure" ? accountsOf(one, context) : []));
+  const places = {
+    checks,
+    signIn,
+    tools: tools.join(" "),
+    accounts: accounts.map(({namespace, name}) => `${namespace}:${name}`).join(" "),
+    hostOperator: hosts && `${hosts.namespace} wait deployment ${hosts.deployment}`,
+    resourceController: resourceController(managers, context),
+    isSharded: plan.management.shards > 1,
+    severalSites: sitesOf(plan).length > 1,
+    platform: platformSetupOf(context)?.install,
+    ownPrometheus: OWN_PROMETHEUS,
+    snapshotTarget: hasStackedEtcd(context) ? tables.scripts["backup/snapshot-target.sh"].trimEnd() : undefined,
+    hasClusterScript: madeSizes(context).length > 0
+  };
+  return scriptFile(installerOf(context) ? "up-nkp.sh" : "up.sh", context, {path: "up.sh", places});
+}
+
+function clusterScript(context: FleetContext): ConfigFile {
+  const {upstream, room, beforeCluster} = infrastructureOf(context) ?? {};
+  const {flavor, edit: flavorEdit, poolMachines} = controlPlaneProviderOf(context) ?? {};
+  const places = {
+    size: context.tables.scripts["size.sh"].trimEnd(),
+    optional: Object.values(upstream?.optional ?? {}).join("|"),
+    room: room?.test,
+    noRoom: room?.otherwise,
+    beforeCluster,
+    flavor,
+    flavorEdit,
+    poolMachines
+  };
+  return scriptFile(installerOf(context) ? "cluster-nkp.sh" : "cluster.sh", context, {path: "cluster.sh", places});
+}
+
+function variablesFile(planned: readonly ConfigFile[], added: readonly PartName[], context: FleetContext): ConfigFile {
+  const {plan, catalog} = context;
+  const installer = installerOf(context);
+  const rows = askedVariables(planned, context);
+  const managers = tunedManagers(context);
+  const own = managers.find(({manager}) => manager === "infrastructure");
+  const providers = installed(managers, context).map(
+    ({kind, flag, name, manager}) => `"${kind} ${flag} ${name}${manager ? `:${releaseOf(manager, catalog)}` : ""}"`
+  );
+  const first = added.includes("bootstrap") ? managementSize(context) : undefined;
+  const sizes = [...madeSizes(context), ...(first ? [first] : [])];
+  const places = {
+    variables: rows.flatMap((row) => variableLines(row, context)),
+    gates: installer ? "" : gatesOf(added, context).join(" "),
+    ofInstaller: filledIn(installer?.variables, managementMachines(context)),
+    provider: plan.scenario.provider,
+    providerVersion: own ? releaseOf(own, catalog) : "",
+    providers: bashList(plan.management.shards > 1 ? [] : providers),
+    sites: bashList(sitesOf(plan).map(({path}) => path)),
+    namespaces: bashList(clusterNamespaces(context)),
+    sizes: bashList(sizes.map((size) => `"${size.id} ${size.controlPlaneMachines} ${workersOf(size)}"`)),
+    available: clusterApi(context).condition,
+    timeout: clusterTimeout(context),
+    needed: rows.flatMap(({id, optional}) => (optional ? [] : id)).join(" ")
+  };
+  return scriptFile("variables.sh", context, {places});
+}
+
+/** Features of the managers that are off as shipped, or in some providers: on only where a file or the plan uses them. */
+function gatesOf(added: readonly PartName[], context: FleetContext): string[] {
+  const {workersIn} = context.plan.scenario;
+  const maker = controlPlaneProviderOf(context);
+  return [
+    added.includes("clusterclass") && "CLUSTER_TOPOLOGY",
+    (maker?.flavor || workersIn !== "machine-deployments") && "EXP_MACHINE_POOL",
+    workersIn === "pool-machines" && "EXP_MACHINE_POOL_MACHINES",
+    maker?.gate
+  ].flatMap((gate) => (gate ? `${gate}=true` : []));
+}
+
+/** What the managers, the templates and the other files ask for, in the order of flags/variables.yaml. */
+function askedVariables(planned: readonly ConfigFile[], context: FleetContext) {
+  const {variables = [], others = []} = managerCredentials(context) ?? {};
+  const upstream = templateSizes(context).flatMap((size) => upstreamOf(size, context) ?? []);
+  const ofProvider = [
+    ...[...variables, ...others, "KUBERNETES_VERSION"],
+    ...upstream.flatMap(({asks, variables}) => [...asks, ...Object.values(variables).flatMap(namesIn)]),
+    ...(controlPlaneProviderOf(context)?.asks ?? []),
+    ...(infrastructureOf(context)?.asks ?? [])
+  ];
+  const names = new Set([
+    ...(platformSetupOf(context)?.asks ?? []),
+    ...(installerOf(context) ? [] : ofProvider),
+    ...(hasStackedEtcd(context) ? ["ETCD_SNAPSHOT_TARGET"] : []),
+    ...planned.flatMap(({text, language}) => (language === "yaml" ? namesIn(text) : []))
+  ]);
+  const rows = context.tables.variables.filter(({id}) => names.delete(id));
+  if (names.size) throw new Error(`flags/variables.yaml: no row for ${[...names].join(", ")}`);
+  return rows.filter(({elsewhere}) => !elsewhere);
+}
+
+function variableLines(row: ReturnType<typeof askedVariables>[number], {tables, versions}: FleetContext): string[] {
+  const {id, about, example, find, secret, optional} = row;
+  const value = row.value ?? tables.addons.find(({versionVariable}) => versionVariable === id)?.version ?? "";
+  const said = [
+    `${about}${example ? `, such as ${example}` : ""}.`,
+    optional && !value && "May stay empty.",
+    secret && "Secret: leave it empty here, and export it before.",
+    find && `See: ${find}`
+  ];
+  const comment = filledIn(said.filter(Boolean).join(" "), {...supportOf(tables, versions.capi)});
+  return [`# ${comment}`, `export ${id}="\${${id}:-${value}}"`];
+}

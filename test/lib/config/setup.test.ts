@@ -1,0 +1,194 @@
+import {mkdtempSync, readFileSync, rmSync, statSync} from "node:fs";
+import {tmpdir} from "node:os";
+import {join} from "node:path";
+import {afterAll, expect, test} from "vitest";
+import {parseAllDocuments} from "yaml";
+import {filesFor} from "../../../src/lib/config/files.js";
+import {providers, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {fleetContextFor} from "../../fleet-context.js";
+import {fleetFolder} from "./stand-ins.js";
+
+const parent = mkdtempSync(join(tmpdir(), "headroom-setup-"));
+afterAll(() => rmSync(parent, {recursive: true, force: true}));
+
+const textOf = (input: ScenarioInput, path: string) =>
+  filesFor(fleetContextFor(input)).find((file) => file.path === path)?.text ?? "";
+const done = {status: 0, stderr: ""};
+
+/** A fleet whose management cluster has what the README asks for. */
+function prepared(input: ScenarioInput, ...wanted: string[]) {
+  const fleet = fleetFolder(parent, {clusters: 8, platform: "argo-cd", ...input}, wanted);
+  fleet.give("default-class");
+  fleet.give("issuer", "https://issuer.example.com/");
+  return fleet;
+}
+
+for (const provider of providers)
+  test(`the steps of README.md (${provider}) lead to a cluster, and can be taken again`, () => {
+    const fleet = prepared({provider});
+    fleet.give("host-operator");
+    fleet.give("hosts-fleet-clusters", "available\n".repeat(20));
+    const readme = readFileSync(join(fleet.folder, "README.md"), "utf8");
+    const steps = readme.split("## Three steps")[1]?.match(/^(?:\.\/|export CONTROL).*$/gm) ?? [];
+    for (const _ of ["new", "again"]) expect(fleet.run(["set -e", ...steps].join("\n"))).toMatchObject(done);
+    expect(fleet.has("clusters")).toBe("fleet-clusters first\n");
+    expect(fleet.calls(/clusterctl init/)).toEqual([expect.stringMatching(/--core cluster-api:v1\.\d+\.\d+ /)]);
+  });
+
+test("up.sh names all that is missing at once, and changes nothing before", () => {
+  const fleet = fleetFolder(parent, {clusters: 60, provider: "metal3", managementClusters: 2});
+  const {status, stderr} = fleet.run("./up.sh", {IMAGE_URL: "", KUBE_VIP_IMAGE: "", HELM: "no-helm"});
+  expect([status, ...stderr.trimEnd().split("\n")]).toEqual([
+    1,
+    "variables.sh: no value yet for KUBE_VIP_IMAGE IMAGE_URL",
+    "Missing: the name of this management cluster, one of: mc1 mc2",
+    "Missing: the program no-helm",
+    "Missing: a default StorageClass, for the volumes of Prometheus",
+    "Missing: cert-manager: README.md says how",
+    "Missing: a Bare Metal Operator that runs: README.md says how"
+  ]);
+  expect(fleet.calls(/ (apply|init|patch|upgrade) /)).toEqual([]);
+});
+
+test("up.sh leaves an Argo CD and a Prometheus alone that somebody else has installed, and installs no Flux", () => {
+  const fleet = prepared({provider: "vsphere"});
+  fleet.give("images", "quay.io/argoproj/argocd:v3.4.0 quay.io/prometheus-operator/prometheus-operator:v0.92.0");
+  expect(fleet.run("./up.sh")).toMatchObject(done);
+  expect(fleet.calls(/helm upgrade|prometheus\.yaml/)).toEqual([]);
+  const [, label = ""] = /--selector !(\S+)/.exec(fleet.calls(/objects\.yaml/).join()) ?? [];
+  const objects = parseAllDocuments(readFileSync(join(fleet.folder, "management/objects.yaml"), "utf8"));
+  const applied = objects.map((one) => one.toJS()).filter(({metadata}) => !metadata.labels?.[label]);
+  const names = applied.map(({kind, metadata}) => `${kind} ${metadata.name}`);
+  expect(names).toContain("PrometheusRule headroom-alerts");
+  expect(names.filter((name) => /^Alertmanager|prometheus$|kubelet/.test(name))).toEqual([]);
+  const flux = prepared({provider: "vsphere", platform: "flux"});
+  expect(flux.run("./up.sh")).toMatchObject(done);
+  expect(flux.calls(/helm upgrade/)).toEqual([expect.stringContaining("kube-prometheus-stack")]);
+});
+
+test("up.sh NAME applies the folder of that management cluster, and installs Argo CD in the first alone", () => {
+  const fleet = prepared({provider: "vsphere", clusters: 60, managementClusters: 2});
+  expect(fleet.run("./up.sh mc2")).toMatchObject(done);
+  expect(fleet.calls(/regions\/|upgrade .*argo/)).toEqual([expect.stringMatching(/mc2\/prometheus\.yaml$/)]);
+  expect(fleet.run("./up.sh mc1")).toMatchObject(done);
+  expect(fleet.calls(/upgrade .*argo/)).toHaveLength(1);
+});
+
+test("on Azure the managers alone have rights over the subscription, and a cluster over its own resource group", () => {
+  const fleet = prepared({provider: "azure"});
+  expect(fleet.run("./up.sh && ./cluster.sh one && ./cluster.sh two")).toMatchObject(done);
+  const roles = fleet.calls(/role assignment/).map((call) => /--scope (\S+) .*-id (\S+)/.exec(call)?.slice(1));
+  expect(roles).toEqual([
+    ["/subscriptions/azure_subscription_id", "id-of-cluster_identity_name"],
+    ["/subscriptions/azure_subscription_id/resourceGroups/one", "id-of-one-cloud-provider"],
+    ["/subscriptions/azure_subscription_id/resourceGroups/two", "id-of-two-cloud-provider"]
+  ]);
+  expect(fleet.calls(/federated/).map((call) => /serviceaccount:(\S+)/.exec(call)?.[1])).toEqual([
+    "capz-system:capz-manager",
+    "capz-system:azureserviceoperator-default"
+  ]);
+  fleet.give("issuer", "https://kubernetes.default.svc.cluster.local");
+  expect(fleet.run("./up.sh").stderr).toMatch(/^Missing: an issuer of service accounts that Azure can read/);
+});
+
+test("cluster.sh (metal3) takes the namespace that has the hosts, and refuses where none has", () => {
+  const fleet = prepared({provider: "metal3", clusters: 140, machines: 2_800});
+  fleet.give("hosts-fleet-clusters-1", `${"available\n".repeat(19)}provisionedother\navailabletaken`);
+  expect(fleet.run("./cluster.sh first").stderr).toMatch(/^No namespace has 20 available BareMetalHosts/);
+  fleet.give("hosts-fleet-clusters-2", "available\n".repeat(20));
+  expect(fleet.run("./cluster.sh first")).toMatchObject(done);
+  expect(fleet.has("clusters")).toBe("fleet-clusters-2 first\n");
+});
+
+const classes = [
+  {name: "Edge", clusters: 40, controlPlaneMachines: 1, workers: 2, machineDeployments: 1},
+  {name: "Core", clusters: 5, controlPlaneMachines: 3, workers: 30, machineDeployments: 1}
+];
+
+test("cluster.sh makes each class by its own template, and one without control-plane machines by that of the cloud", () => {
+  const hosted = {name: "Hosted", clusters: 5, controlPlaneMachines: 0, workers: 7, machineDeployments: 1};
+  const fleet = prepared({provider: "aws", clusters: 50, classes: [...classes, hosted]});
+  expect(fleet.run("./cluster.sh a core && ./cluster.sh b hosted")).toMatchObject(done);
+  expect(fleet.calls(/generate cluster [ab] /)).toEqual([
+    expect.stringContaining("--from clusters/upstream/template-core.yaml"),
+    expect.stringMatching(/--flavor eks .*--worker-machine-count 7 /)
+  ]);
+  expect(fleet.run("./cluster.sh c cor").stderr).toBe("The size must be one of: edge core hosted\n");
+});
+
+test("on NKP each class gets its own machines, and the kubeconfig is its owner's alone and ignored by Git", () => {
+  const fleet = fleetFolder(parent, {classes});
+  const addresses = {CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.10", LOAD_BALANCER_RANGE: "10.0.0.20-10.0.0.29"};
+  expect(fleet.run("./up.sh && ./up.sh && ./cluster.sh a && ./cluster.sh b core", addresses)).toMatchObject(done);
+  expect(fleet.calls(/nkp create/)).toEqual([
+    // what Nutanix recommends for NKP Pro and Ultimate, and so what the plan has
+    expect.stringContaining(
+      "--control-plane-replicas 3 --control-plane-vcpus 4 --control-plane-memory 16 --worker-replicas 4 --worker-vcpus 8 --worker-memory 32"
+    ),
+    expect.stringContaining("--control-plane-replicas 1 --worker-replicas 2 "),
+    expect.stringContaining("--control-plane-replicas 3 --worker-replicas 30 ")
+  ]);
+  const kubeconfig = "management_cluster_name.conf";
+  expect(statSync(join(fleet.folder, kubeconfig)).mode & 0o777).toBe(0o600);
+  expect(fleet.run(`git init -q && git check-ignore ${kubeconfig}`).status).toBe(0);
+});
+
+test("management.sh sets the new cluster up before it moves there, and ends alike wherever it broke off", () => {
+  const started = () => {
+    const fleet = fleetFolder(parent, {clusters: 8, provider: "vsphere"}, ["bootstrap"]);
+    fleet.give("default-class", "true", "management");
+    return fleet;
+  };
+  const whole = started();
+  expect(whole.run("./management.sh")).toMatchObject(done);
+  expect(whole.calls(/^first: .*(patch deployment|helm upgrade)/)).toEqual([]); // kind has no room for these
+  expect(statSync(join(whole.folder, "secrets/management.kubeconfig")).mode & 0o777).toBe(0o600);
+  expect(whole.run("git init -q && git check-ignore secrets/management.kubeconfig").status).toBe(0);
+  const calls = whole.calls();
+  const stops = [
+    /first: clusterctl init/,
+    /get kubeconfig/,
+    /management: helm upgrade/,
+    / move /,
+    /management: .*get machines/
+  ];
+  for (const stop of stops) {
+    const fleet = started();
+    const STOP_AT = String(calls.findIndex((call) => stop.test(call)) + 1);
+    expect([stop, fleet.run("./management.sh", {STOP_AT}).status]).toEqual([stop, 1]);
+    expect(fleet.run("./management.sh")).toMatchObject(done);
+    expect([fleet.has("clusters"), fleet.has("clusters", "management")]).toEqual(["", "fleet-clusters management\n"]);
+  }
+  // by mistake in the cluster that it has made
+  expect(whole.run("KUBECONFIG=$PWD/secrets/management.kubeconfig ./management.sh")).toMatchObject(done);
+  expect(whole.calls(/ move /)).toHaveLength(1);
+});
+
+test("variables.sh (every provider, NKP, the metrics of all) says of each variable what it is", () => {
+  const fleets: ScenarioInput[] = providers.flatMap((provider) => [
+    {clusters: 300, provider, platform: "rancher", centraliseMetrics: true},
+    {clusters: 60, provider, controlPlaneMachines: 0},
+    {clusters: 60, provider, machineDeployments: 2, platform: "flux"}
+  ]);
+  for (const fleet of fleets) {
+    const lines = textOf(fleet, "variables.sh").split("\n");
+    const above = lines.flatMap((line, index) => (/^export \w+="/.test(line) ? [lines[index - 1]] : []));
+    expect(above.length).toBeGreaterThan(3);
+    for (const line of above) expect(line).toMatch(/^# \w.{10,}/);
+  }
+  const vsphere = textOf({clusters: 8, provider: "vsphere"}, "variables.sh");
+  expect(vsphere).toMatch(/needed_here=[^)]*CPI_IMAGE_K8S_VERSION/);
+  expect(vsphere).not.toMatch(/needed_here=[^)]*VSPHERE_STORAGE_POLICY|CLUSTER_TOPOLOGY|EXP_MACHINE_POOL/);
+  // cluster-template-gke.yaml at CAPG v1.12.0
+  const gke = textOf({clusters: 60, provider: "gcp", controlPlaneMachines: 0}, "variables.sh");
+  for (const name of ["GCP_NETWORK_NAME=", "GCP_PROJECT=", "GCP_REGION="]) expect(gke).toContain(`export ${name}`);
+});
+
+test("up.sh (shards) fetches versions that exist, and installs no manager that would watch every namespace", () => {
+  const shards = {clusters: 400, machines: 9_000, provider: "aws", layout: "sharded"} as const;
+  expect(textOf(shards, "controllers/install-shards.sh")).toMatch(
+    /^controllers\/fetch-components\.sh v1\.\d+\.\d+ v2\.11\.\d+ /m
+  );
+  expect(textOf(shards, "up.sh")).toContain("\ncontrollers/install-shards.sh");
+  expect(textOf(shards, "variables.sh")).toContain("providers=(\n)");
+});
