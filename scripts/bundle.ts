@@ -4,7 +4,7 @@ import {createHash} from "node:crypto";
 import {mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync} from "node:fs";
 import {basename, dirname, join, relative, resolve} from "node:path";
 import {build, type Metafile, type Plugin, transform} from "esbuild";
-import {configTables, library, priceBook, verifyTables} from "../src/data/tables.js";
+import {configTables, helpTemplate, library, priceBook, verifyTables} from "../src/data/tables.js";
 import {priceBooks} from "../src/lib/catalog/price-books.js";
 
 /**
@@ -139,6 +139,7 @@ export async function compileCommand(folder: string, {minify = false} = {}): Pro
   const {catalog, ...others} = await library();
   const tables = {catalog, others, verify: verifyTables(catalog), config: configTables({catalog, ...others})};
   for (const [name, table] of Object.entries(tables)) write(`${name}.json`, JSON.stringify(table));
+  write("help.json", JSON.stringify(helpTemplate()));
   for (const id of priceBooks) write(`${id}.json`, JSON.stringify(await priceBook(id)));
   return packagesIn(metafile);
 }

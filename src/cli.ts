@@ -1,9 +1,8 @@
 import {resolve} from "node:path";
-import {configTables, library, priceBook, verifyTables} from "./data/tables.js";
+import {configTables, helpTemplate, library, priceBook, verifyTables} from "./data/tables.js";
 import {parseArguments} from "./lib/cli/arguments.js";
 import {exitCode} from "./lib/cli/exit-codes.js";
 import type {Files, Stream} from "./lib/cli/files.js";
-import {helpText} from "./lib/cli/help.js";
 import {run} from "./lib/cli/run.js";
 import type {ConfigFile} from "./lib/config/config-file.js";
 import {messageOf, withoutControl} from "./lib/text/parse.js";
@@ -22,7 +21,7 @@ import {parquetBeside} from "./system/write-parquet.js";
  */
 async function main(args: readonly string[]): Promise<void> {
   const command = parseArguments(args);
-  if (command.name === "help") return writeOutput([`${helpText()}\n`]);
+  if (command.name === "help") return writeOutput([(await import("./lib/cli/help.js")).helpText(helpTemplate())]);
   const tables = await library();
   const {catalog} = tables;
   const files: Files = {

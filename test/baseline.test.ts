@@ -2,7 +2,6 @@ import {readdirSync, readFileSync} from "node:fs";
 import {expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {exitCode} from "../src/lib/cli/exit-codes.js";
-import {helpText} from "../src/lib/cli/help.js";
 import {run} from "../src/lib/cli/run.js";
 import type {ConfigFile} from "../src/lib/config/config-file.js";
 import {planText} from "../src/lib/export/terminal.js";
@@ -13,6 +12,7 @@ import {readFile} from "../src/system/read-file.js";
 import {answers} from "./answers.js";
 import {cliFiles} from "./cli-files.js";
 import {filtered} from "./filters.js";
+import {helpText} from "./help.js";
 import {catalog, pricedCatalog, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";
 

@@ -1,10 +1,10 @@
 import {existsSync, readdirSync, readFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {expect, test} from "vitest";
-import {helpText} from "../src/lib/cli/help.js";
 import {readFormula, workOut} from "../src/lib/model/arithmetic.js";
 import {explain} from "../src/lib/plan/explain.js";
 import {plan} from "../src/lib/plan/plan.js";
+import {helpText} from "./help.js";
 import {catalog, pricedCatalog} from "./library.js";
 
 const documents = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "data/README.md", ...markdownIn("docs")];

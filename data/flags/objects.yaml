@@ -1,6 +1,46 @@
 # Objects that the generated configuration is made of, with the places of data/manifests. ((since v1.11)) holds the fields of
 # Cluster API's v1beta2, ((before v1.11)) those of v1beta1.
 
+- id: sweep-job
+  objects:
+    - apiVersion: batch/v1
+      kind: Job
+      metadata: {name: headroom-sweep}
+      spec:
+        completionMode: Indexed
+        completions: ((shards))
+        parallelism: ((parallelism))
+        backoffLimitPerIndex: ((retries))
+        template:
+          spec:
+            restartPolicy: Never
+            automountServiceAccountToken: false
+            securityContext:
+              runAsNonRoot: true
+              runAsUser: 1000 # the user that node's images bring along
+              fsGroup: 1000
+              seccompProfile: {type: RuntimeDefault}
+            containers:
+              - name: sweep
+                image: ((image))
+                command:
+                  - sh
+                  - -c
+                  # Kubernetes counts completions from 0, and shards count from 1. A part has its name once it is whole.
+                  - |
+                    shard=$((JOB_COMPLETION_INDEX + 1))
+                    part=$(printf '%0((digits))d' "$shard")
+                    exec node bin/headroom.js sweep "$@" \
+                      --shard="$shard/((shards))" --out="/sweep/part-$part.((format))" --force
+                  - sweep
+                args: ((args))
+                resources:
+                  requests: {cpu: ((cpu))m, memory: ((memory))Mi}
+                  limits: {memory: ((memory))Mi}
+                securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+                volumeMounts: [{name: parts, mountPath: /sweep}]
+            volumes: [{name: parts, persistentVolumeClaim: {claimName: ((claim))}}]
+
 - id: machine-deletion # a node that cannot be drained stays for ever by default
   objects:
     - &deletion

@@ -18,6 +18,8 @@ export const verifyTables: typeof tables.verifyTables = () => read("verify");
 
 export const configTables: typeof tables.configTables = () => read("config");
 
+export const helpTemplate: typeof tables.helpTemplate = () => read("help");
+
 /** The tables that few commands ask for. */
 function others(): Pick<Awaited<ReturnType<typeof tables.library>>, "reference" | "operations"> {
   return read("others");

@@ -24,3 +24,5 @@ export const verifyTables = (catalog: Catalog) => loadVerify(readData, catalog);
 
 /** The catalogue of flags. */
 export const configTables = (library: Library) => loadConfigTables(readData, library);
+
+export const helpTemplate = () => readData("text/help.txt");

@@ -10,10 +10,12 @@ import {
   accepted,
   dayOf,
   type Flags,
+  formatOf,
   growArguments,
   growFlags,
   pricesArguments,
   pricesFlags,
+  printable,
   riskArguments,
   riskFlags,
   splitAxes,
@@ -22,13 +24,6 @@ import {
   todayOf,
   wordOf
 } from "./command-arguments.js";
-
-export const planFormats = ["json", "csv", "table", "order"] as const;
-export const compareFormats = ["table", "json", "csv", "markdown"] as const;
-export const explainFormats = ["text", "json"] as const;
-export const configFormats = ["table", "json"] as const;
-export const verifyFormats = ["text", "json"] as const;
-export const printable = ["fio", "promql", "kubectl"] as const;
 
 const configFlags = ["out", "force", "check", "diff", "etcd-version", "kubernetes-version", "with", "today"] as const;
 /** Flags that may be given again, for a file each. */
@@ -123,7 +118,7 @@ export function parseArguments(args: readonly string[]) {
 }
 
 function planCommand({flags}: Given) {
-  const format = wordOf("format", planFormats, flags);
+  const format = formatOf("plan", flags);
   const day = flags.get("needed-by");
   if (day !== undefined && format !== "order") throw new Error("--needed-by needs --format order; see --help");
   const neededBy = day === undefined ? undefined : dayOf("needed-by", day);
@@ -134,14 +129,14 @@ function planCommand({flags}: Given) {
 function compareCommand({flags, words: files}: Given) {
   if (files.length < 2 || files.length > MOST_COMPARED)
     throw new Error(`compare takes 2 to ${MOST_COMPARED} scenario files, got ${files.length}; see --help`);
-  const format = wordOf("format", compareFormats, flags);
+  const format = formatOf("compare", flags);
   return {name: "compare" as const, files, format, today: todayOf(flags), failOn: failOn(flags), ...options(flags)};
 }
 
 function explainCommand({flags, words: [path, ...more]}: Given) {
   if (path === undefined || more.length)
     throw new Error("explain takes one path, such as totals.nodes.plan; see --help");
-  return {name: "explain" as const, path, format: wordOf("format", explainFormats, flags), ...options(flags)};
+  return {name: "explain" as const, path, format: formatOf("explain", flags), ...options(flags)};
 }
 
 function serveCommand({flags}: Given) {
@@ -151,7 +146,7 @@ function serveCommand({flags}: Given) {
 }
 
 function configCommand({flags}: Given) {
-  const format = wordOf("format", configFormats, flags);
+  const format = formatOf("config", flags);
   const [out, force, check, diff, etcd, kubernetes, more = ""] = configFlags.map((flag) => flags.get(flag));
   const problem = disagreement({out, force, check, diff, format});
   if (problem) throw new Error(`${problem}; see --help`);
@@ -198,7 +193,7 @@ function verifyCommand({flags, values}: Given) {
   if (stray) throw new Error(`--${stray} is for results, not for --print; see --help`);
   if (!print && !hasResult)
     throw new Error("verify needs --cluster, --fio, --prometheus, --objects or --print; see --help");
-  const format = wordOf("format", verifyFormats, flags);
+  const format = formatOf("verify", flags);
   return {name: "verify" as const, format, print, fio, prometheus, objects, managementCluster, ...options(flags)};
 }
 

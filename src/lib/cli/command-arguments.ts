@@ -37,19 +37,30 @@ export function wordOf<const T extends readonly string[]>(flag: string, words: T
   return word;
 }
 
+/** What each command can write; the first is its default. */
+export const formats = {
+  plan: ["json", "csv", "table", "order"],
+  compare: ["table", "json", "csv", "markdown"],
+  explain: ["text", "json"],
+  risk: ["json", "csv", "table"],
+  grow: ["json", "csv", "table"],
+  config: ["table", "json"],
+  sweep: sweepFormats,
+  verify: ["text", "json"]
+} as const;
+
+export const formatOf = <C extends keyof typeof formats>(command: C, flags: Flags) =>
+  wordOf("format", formats[command], flags);
+
 /** The format, and what the rows of CSV are. */
-function tableFormat<const F extends readonly string[], const R extends readonly string[]>(
-  formats: F,
-  kinds: R,
-  flags: Flags
-) {
-  const format = wordOf("format", formats, flags);
+function tableFormat<const R extends readonly string[]>(command: "risk" | "grow", kinds: R, flags: Flags) {
+  const format = formatOf(command, flags);
   const rows = wordOf("rows", kinds, flags);
   if (flags.has("rows") && format !== "csv") throw new Error("--rows needs --format csv; see --help");
   return {format, rows};
 }
 
-export const riskFormats = ["json", "csv", "table"] as const;
+export const printable = ["fio", "promql", "kubectl"] as const;
 export const riskRows = ["results", "parameters", "tornado"] as const;
 export const riskOutcomes = ["month", "nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
 
@@ -62,7 +73,7 @@ export type RiskArguments = ReturnType<typeof riskArguments>;
 export function riskArguments(flags: Flags) {
   return {
     name: "risk" as const,
-    ...tableFormat(riskFormats, riskRows, flags),
+    ...tableFormat("risk", riskRows, flags),
     outcome: outcomeOf(flags.get("outcome")),
     uncertainty: uncertaintyOf(flags)
   };
@@ -103,7 +114,6 @@ function numberOf(key: keyof typeof riskFields, flags: Flags): number {
   return text === undefined ? certainAsData[key] : accepted(key, readRiskField(key, text));
 }
 
-export const growFormats = ["json", "csv", "table"] as const;
 export const growRows = ["months", "purchases", "payments"] as const;
 
 /** Fields that flags give as text; milestones come from a file. */
@@ -129,7 +139,7 @@ export function growArguments(flags: Flags) {
   const [growth, milestones] = ["growth", "milestones"].map((flag) => flags.get(flag));
   return {
     name: "grow" as const,
-    ...tableFormat(growFormats, growRows, flags),
+    ...tableFormat("grow", growRows, flags),
     growth,
     milestones,
     today: todayOf(flags),
@@ -242,7 +252,7 @@ export function sweepArguments(flags: Flags, axes: readonly Axis[]) {
   const job = jobArguments(flags, axes);
   return {
     name: "sweep" as const,
-    format: wordOf("format", sweepFormats, flags),
+    format: formatOf("sweep", flags),
     axes,
     shard: shardOf(flags),
     force: flags.has("force"),

@@ -10,28 +10,12 @@ import type {ScenarioInput} from "../scenario/fields.js";
 import {quotaRequest, quotasOver} from "../sizing/quotas.js";
 import {formatCount, formatUsd} from "../text/format.js";
 
-const codes = {
-  done: {code: 0, meaning: "done: the answer is on standard output, or the files are written"},
-  nothingDone: {code: 1, meaning: "nothing could be done, such as a sweep in which every row failed"},
-  badInput: {code: 2, meaning: "something in the command line or in a file is wrong"},
-  failed: {
-    code: 3,
-    meaning:
-      "a check failed, and the answer is on standard output: a condition of --fail-on, a target that verify finds missed, or a flag that --check finds wrong"
-  },
-  nothingChecked: {
-    code: 4,
-    meaning: "nothing was checked: --check found no flag that it knows, or verify no answer that it can read"
-  }
-} as const;
+/** What each means is said in data/text/help.txt. */
+const codes = {done: 0, nothingDone: 1, badInput: 2, failed: 3, nothingChecked: 4} as const;
 
-export type ExitCode = (typeof codes)[keyof typeof codes]["code"];
+export type ExitCode = (typeof codes)[keyof typeof codes];
 
-export const exitCode = (ending: keyof typeof codes): ExitCode => codes[ending].code;
-
-export function exitCodeLines(): string[] {
-  return Object.values(codes).map(({code, meaning}) => `  ${code}  ${meaning}`);
-}
+export const exitCode = (ending: keyof typeof codes): ExitCode => codes[ending];
 
 /**
  * Why a plan does not hold a bound of its cost, to stand after "cost" or "cost from 2027-01-01"; undefined where it does.

@@ -27,7 +27,7 @@ import {withOwnBook} from "../scenario/released.js";
 import {bookOfScenario, completeScenario, scenarioProblem} from "../scenario/scenario.js";
 import {limitUsed} from "../sizing/limits.js";
 import {formatList} from "../text/format.js";
-import type {Command, compareFormats, FailOn} from "./arguments.js";
+import type {Command, FailOn} from "./arguments.js";
 import {type RiskArguments, reading} from "./command-arguments.js";
 import {costProblem, obstacleProblem, quotaProblems, rejectUnknownPrice, rejectWrongSpread} from "./exit-codes.js";
 import type {Files, Result} from "./files.js";
@@ -132,7 +132,7 @@ async function compared(command: Extract<Running, {name: "compare"}>, catalog: C
   return {output: comparisonText(plans, format, catalog), over: last ? overText(last.plan, catalog, failOn) : ""};
 }
 
-function comparisonText(plans: readonly Compared[], format: (typeof compareFormats)[number], catalog: Catalog): string {
+function comparisonText(plans: readonly Compared[], format: string, catalog: Catalog): string {
   if (format === "table") return `${compareText(plans)}\n`;
   if (format === "markdown") return changeMarkdown(plans, catalog);
   if (format === "csv") return `${compareCsv(plans, catalog).trimEnd()}\n`;

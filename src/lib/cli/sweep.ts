@@ -1,7 +1,7 @@
 import {configRule} from "../catalog/flags.js";
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
-import {toYaml} from "../config/yaml.js";
+import {objectsOf, toYaml} from "../config/yaml.js";
 import {flagOf, type ScenarioInput} from "../scenario/fields.js";
 import {fieldText} from "../scenario/link.js";
 import {bookOfScenario} from "../scenario/scenario.js";
@@ -66,43 +66,12 @@ interface JobInput extends JobArguments {
   readonly format: SweepFormat;
 }
 
-const NAME = "headroom-sweep";
-const VOLUME = "parts";
-const FOLDER = "/sweep";
-/** The user that node's images bring along. */
-const USER = 1_000;
-
-/**
- * An Indexed Job of which each pod writes one shard to a volume claim. Kubernetes counts completions from 0 and shards
- * count from 1. A part has its final name only once it is whole.
- */
-export function sweepJob(job: JobInput, tables: ConfigTables): object {
-  const {shards, parallelism, claim} = job;
-  return {
-    apiVersion: "batch/v1",
-    kind: "Job",
-    metadata: {name: NAME},
-    spec: {
-      completionMode: "Indexed",
-      completions: shards,
-      parallelism,
-      backoffLimitPerIndex: configRule({tables}, "sweep-retries"),
-      template: {
-        spec: {
-          restartPolicy: "Never",
-          automountServiceAccountToken: false,
-          securityContext: {
-            runAsNonRoot: true,
-            runAsUser: USER,
-            fsGroup: USER,
-            seccompProfile: {type: "RuntimeDefault"}
-          },
-          containers: [containerOf(job, tables)],
-          volumes: [{name: VOLUME, persistentVolumeClaim: {claimName: claim}}]
-        }
-      }
-    }
-  };
+/** An Indexed Job of which each pod writes one shard to a volume claim. */
+export function sweepJob({grid, ...job}: JobInput, tables: ConfigTables): object {
+  const [retries, cpu, memory] = ["retries", "cpu", "memory"].map((name) => configRule({tables}, `sweep-${name}`));
+  const args = [...sweepFlagsOf(grid), `--format=${job.format}`].map(escaped);
+  const digits = String(job.shards).length;
+  return objectsOf(tables, "sweep-job", {...job, retries, cpu, memory, args, digits})[0] ?? {};
 }
 
 /** The command line of a whole sweep, in flags alone: nothing of it is read from a file. */
@@ -115,31 +84,6 @@ export function sweepFlagsOf(grid: Grid): string[] {
 /** How the parts become what one run gives; the shell sorts their names, which have leading zeros. */
 export function joinCommand(format: SweepFormat): string {
   return `cat part-*.${format} > sweep.${format}`;
-}
-
-function containerOf({grid, format, shards, image}: JobInput, tables: ConfigTables): object {
-  const memory = `${configRule({tables}, "sweep-memory")}Mi`;
-  return {
-    name: "sweep",
-    image,
-    command: ["sh", "-c", scriptOf(shards, format), "sweep"],
-    args: [...sweepFlagsOf(grid), `--format=${format}`].map(escaped),
-    resources: {
-      requests: {cpu: `${configRule({tables}, "sweep-cpu")}m`, memory},
-      limits: {memory}
-    },
-    securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: ["ALL"]}},
-    volumeMounts: [{name: VOLUME, mountPath: FOLDER}]
-  };
-}
-
-function scriptOf(shards: number, format: SweepFormat): string {
-  const digits = String(shards).length;
-  return `shard=$((JOB_COMPLETION_INDEX + 1))
-part=$(printf '%0${digits}d' "$shard")
-exec node bin/headroom.js sweep "$@" \\
-  --shard="$shard/${shards}" --out="${FOLDER}/part-$part.${format}" --force
-`;
 }
 
 /** Kubernetes puts values in the place of $(NAME) and makes one dollar sign of two. */

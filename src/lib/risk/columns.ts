@@ -1,5 +1,6 @@
 import {type Series, workOutAll} from "../model/arithmetic.js";
 import type {Rule} from "../model/formula.js";
+import {once} from "../model/once.js";
 import {largest, product, smallest} from "../model/sums.js";
 import {type Column, plainly, type SourcedRow, type Way} from "../model/value.js";
 import {fields, type Scenario} from "../scenario/fields.js";
@@ -37,7 +38,6 @@ export function columnStore(size: number): {readonly next: () => Column; readonl
 export function startRun(leaves: (apply: Apply) => ModelInputs, draws: number, nextColumn: () => Column) {
   let alive: Int32Array = Int32Array.from({length: draws}, (_, index) => index);
   const aside: Int32Array[] = [];
-  const known = new Map<Rule, Map<string, Drawn>>();
 
   const compute = (rule: Rule, terms: readonly Drawn[]): Drawn => {
     const column = nextColumn();
@@ -45,15 +45,8 @@ export function startRun(leaves: (apply: Apply) => ModelInputs, draws: number, n
     return sameEverywhere(column.values, alive) ? at(column.values, alive[0]) : column;
   };
 
-  const apply: Apply = (rule, terms) => {
-    if (terms.every(isNumber)) return rule.apply(...terms);
-    const ofRule = known.get(rule) ?? new Map<string, Drawn>();
-    known.set(rule, ofRule);
-    const key = terms.map(nameOf).join();
-    const found = ofRule.get(key) ?? compute(rule, terms);
-    ofRule.set(key, found);
-    return found;
-  };
+  const known = once(compute, (rule, terms) => [rule, terms.map(nameOf).join()], Infinity);
+  const apply: Apply = (rule, terms) => (terms.every(isNumber) ? rule.apply(...terms) : known(rule, terms));
 
   /** Goes on with the draws that choose as most do, and puts the others aside. */
   const most = <T>(choiceAt: (draw: number) => T): T => {
@@ -134,7 +127,8 @@ function choiceAt<T>(
   const choice = (draw: number) => pick(...numbers(draw));
   if (terms.length <= CHEAP_TERMS) return choice;
   const columns = [...new Set(terms.flatMap((term) => (isNumber(term) ? [] : term.values)))];
-  return columns.every((values) => repeats(values, alive)) ? remembered(columns, choice) : choice;
+  const valuesAt = (draw: number) => columns.map((values) => values[draw]);
+  return columns.every((values) => repeats(values, alive)) ? once(choice, valuesAt, Infinity) : choice;
 }
 
 function choicesOf<T>(choiceAt: (draw: number) => T, alive: Int32Array): Choices<T> {
@@ -155,32 +149,6 @@ const TRIAL = 64;
 function repeats(values: Float64Array, alive: Int32Array): boolean {
   const tried = alive.subarray(0, TRIAL);
   return new Set(Array.from(tried, (draw) => values[draw])).size < tried.length;
-}
-
-/** Remembers choices by the values of the columns that they follow from. */
-function remembered<T>(columns: readonly Float64Array[], choice: (draw: number) => T): (draw: number) => T {
-  const [before, last] = [columns.slice(0, -1), columns.at(-1) as Float64Array];
-  const known = new Map<number, unknown>();
-
-  const lastLevel = (draw: number): Map<number, unknown> => {
-    let level = known;
-    for (const values of before) {
-      const value = values[draw] as number;
-      const next = (level.get(value) as Map<number, unknown> | undefined) ?? new Map<number, unknown>();
-      level.set(value, next);
-      level = next;
-    }
-    return level;
-  };
-
-  return (draw) => {
-    const level = lastLevel(draw);
-    const value = last[draw] as number;
-    const found = level.get(value) as {readonly choice: T} | undefined;
-    const made = found ?? {choice: choice(draw)};
-    level.set(value, made);
-    return made.choice;
-  };
 }
 
 type Apply = (rule: Rule, terms: readonly Drawn[]) => Drawn;

@@ -12,6 +12,7 @@ import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario, defaultMachines} from "../scenario/scenario.js";
 import {figuresOf} from "../sizing/figures.js";
 import type {LimitValues} from "../sizing/limits.js";
+import {checksum} from "../text/parse.js";
 import {columnStore, type Drawn, modelInputsFrom, startRun} from "./columns.js";
 import {boundsOf, type Parameter} from "./parameters.js";
 import {pointsOf, quantilesOf, quantilesOfFigure, quantilesOfPrice} from "./spread.js";
@@ -82,12 +83,7 @@ function planDraws(input: ScenarioInput, catalog: Catalog, draws: Draws, record:
 
   const planTogether = (group: Int32Array): Int32Array[] => {
     store.reset();
-    const columns = new Map<number, Drawn>();
-    const value = (parameter: number) => {
-      const known = columns.get(parameter) ?? gathered(seen(parameter), group, store.next());
-      columns.set(parameter, known);
-      return known;
-    };
+    const value = once((parameter: number) => gathered(seen(parameter), group, store.next()));
     const run = startRun(
       (apply) => modelInputsFrom(scenario, density, draws.parameters, value, apply),
       group.length,
@@ -234,7 +230,7 @@ function withinBounds(quantiles: Float64Array, parameter: Parameter): Float64Arr
  * parameter has a stream of its own, named after it, so that another one more or less changes nothing about the others.
  */
 export function strataOf(name: string, seed: number, draws: number) {
-  const random = xoroshiro128plus(hashOf(`${seed}/${name}`));
+  const random = xoroshiro128plus(Number.parseInt(checksum(`${seed}/${name}`), 16) | 0);
   const [ranks, shares] = [new Uint32Array(draws), new Float64Array(draws)];
   for (let index = 0; index < draws; index++) ranks[index] = index;
   for (let last = draws - 1; last > 0; last--) {
@@ -246,11 +242,4 @@ export function strataOf(name: string, seed: number, draws: number) {
   for (let index = 0; index < draws; index++) shares[index] = (index + uniformFloat64(random)) / draws;
   // the share that each draw falls into, from 0, and where in [0, 1) the draw of each share lies, in rising order
   return {ranks, shares};
-}
-
-/** FNV-1a in 32 bits. Source: Fowler, Noll and Vo; RFC 9923. */
-function hashOf(text: string): number {
-  let hash = 0x811c9dc5;
-  for (const byte of new TextEncoder().encode(text)) hash = Math.imul(hash ^ byte, 0x01000193);
-  return hash | 0;
 }

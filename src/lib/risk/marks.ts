@@ -69,10 +69,8 @@ export function spreadProblemIn(id: string, spread: Spread, parameters: readonly
 
 /** Rates of growth, and inputs that follow others unless they are set, are no parameters before they are marked. */
 function markAlone(id: string): {readonly enters: Entry} | undefined {
-  const [rate, input] = [
-    growthRates.find((field) => id === `growth/${field}`),
-    uncertainFields.find((field) => id === `input/${field}`)
-  ];
+  const rate = growthRates.find((field) => id === `growth/${field}`);
+  const input = uncertainFields.find((field) => id === `input/${field}`);
   if (rate) return {enters: {way: "growth", field: rate}};
   return input && {enters: {way: "input", field: input}};
 }

@@ -1,63 +1,3 @@
-/**
- * Logarithm, exponential and sine from the four operations alone, which IEEE 754 rounds alike everywhere. Those of Math are
- * left to each engine by ECMAScript (21.3.2, implementation-approximated), and Node and Chromium differ in the last bit.
- */
-
-/** Terms of the series below: what is left out is less than half of the last bit. */
-const LOG_TERMS = 12;
-const EXP_TERMS = 16;
-const SIN_TERMS = 13;
-/** ln 2 in two parts, of which the first has 32 bits, so that its product with an exponent is exact. */
-const SPLIT = 4_294_967_296;
-const LN2_HIGH = Math.round(Math.LN2 * SPLIT) / SPLIT;
-const LN2_LOW = Math.LN2 - LN2_HIGH;
-const EXPONENT_BITS = 20;
-const BIAS = 1023;
-
-/** The natural logarithm of a number above 0 that is not subnormal. */
-export function logOf(x: number): number {
-  const {fraction, exponent} = partsOf(x);
-  const s = (fraction - 1) / (fraction + 1);
-  const square = s * s;
-  let sum = 0;
-  for (let term = LOG_TERMS; term >= 0; term--) sum = sum * square + 1 / (2 * term + 1);
-  return exponent * LN2_HIGH + (exponent * LN2_LOW + 2 * s * sum);
-}
-
-/** The sine of an angle from 0 to a quarter turn, in radians. */
-export function sinOf(angle: number): number {
-  const square = angle * angle;
-  let sum = 1;
-  for (let term = SIN_TERMS; term > 0; term--) sum = 1 - (sum * square) / (2 * term * (2 * term + 1));
-  return angle * sum;
-}
-
-/** e to a power of at most 700; powers below -700 give 0. */
-export function expOf(power: number): number {
-  if (power < -700) return 0;
-  const halvings = Math.round(power / Math.LN2);
-  const rest = power - halvings * LN2_HIGH - halvings * LN2_LOW;
-  let sum = 1;
-  for (let term = EXP_TERMS; term > 0; term--) sum = 1 + (sum * rest) / term;
-  return sum * twoTo(halvings);
-}
-
-const bits = new DataView(new ArrayBuffer(8));
-
-/** A number as a fraction between 0.7 and 1.42 times a power of two. */
-function partsOf(x: number): {fraction: number; exponent: number} {
-  bits.setFloat64(0, x);
-  const exponent = (bits.getUint32(0) >>> EXPONENT_BITS) - BIAS;
-  const fraction = x * twoTo(-exponent);
-  return fraction > Math.SQRT2 ? {fraction: fraction / 2, exponent: exponent + 1} : {fraction, exponent};
-}
-
-function twoTo(exponent: number): number {
-  bits.setUint32(0, (exponent + BIAS) << EXPONENT_BITS);
-  bits.setUint32(4, 0);
-  return bits.getFloat64(0);
-}
-
 /** How sure a figure is: three points of a PERT distribution, or three quantiles somebody vouches for. */
 export type Spread = PertSpread | QuantileSpread;
 
@@ -82,7 +22,7 @@ const WIDE = 10;
 const PERT_WEIGHT = 4;
 /** Cells in which the density counts as a straight line: quantiles are then right to a millionth of the span. */
 const CELLS = 400;
-const LOGIT_OF_P90 = logOf(9);
+const LOGIT_OF_P90 = Math.log(9);
 
 export function middleOf(spread: Spread): number {
   return spread.kind === "pert" ? spread.likely : spread.p50;
@@ -129,7 +69,7 @@ export function quantilesOfFigure(spread: Spread, shares: Float64Array): Float64
   if (spread.kind === "quantiles" || spread.low <= 0 || spread.high <= WIDE * spread.low)
     return quantilesOf(spread, shares);
   const {kind, low, likely, high} = spread;
-  return quantilesOf({kind, low: logOf(low), likely: logOf(likely), high: logOf(high)}, shares).map(expOf);
+  return quantilesOf({kind, low: Math.log(low), likely: Math.log(likely), high: Math.log(high)}, shares).map(Math.exp);
 }
 
 /**
@@ -155,7 +95,7 @@ function shareBelowLikely({low, likely, high}: PertSpread): number {
 
 function logisticQuantiles({p10, p50, p90}: QuantileSpread, shares: Float64Array): Float64Array {
   return shares.map((share) => {
-    const logit = logOf(share / (1 - share)) / LOGIT_OF_P90;
+    const logit = Math.log(share / (1 - share)) / LOGIT_OF_P90;
     return p50 + logit * (share < 0.5 ? p50 - p10 : p90 - p50);
   });
 }
@@ -176,23 +116,16 @@ function pertQuantiles({low, likely, high}: PertSpread, shares: Float64Array): F
 }
 
 /** Ends of the cells between 0 and 1, which lie close where the density may be steep. */
-const ends = Float64Array.from({length: CELLS + 1}, (_, index) =>
-  index * 2 <= CELLS ? endAt(index) : 1 - endAt(CELLS - index)
-);
-
-function endAt(index: number): number {
-  const sine = sinOf((Math.PI * index) / (2 * CELLS));
-  return sine * sine;
-}
+const ends = Float64Array.from({length: CELLS + 1}, (_, index) => Math.sin((Math.PI * index) / (2 * CELLS)) ** 2);
 
 /** Logarithms of the ends; those of 1 - x are the same ones from the other side. */
-const logs = ends.map((end) => (end > 0 ? logOf(end) : Number.NEGATIVE_INFINITY));
+const logs = ends.map(Math.log);
 
 /** Density at the ends of the cells, and the probability reached there, of x^p (1 - x)^q between 0 and 1. */
 function betaTable(p: number, q: number): {density: Float64Array; reached: Float64Array} {
   const [density, reached] = [new Float64Array(CELLS + 1), new Float64Array(CELLS + 1)];
   for (let end = 0; end <= CELLS; end++)
-    density[end] = expOf(times(p, at(logs, end)) + times(q, at(logs, CELLS - end)));
+    density[end] = Math.exp(times(p, at(logs, end)) + times(q, at(logs, CELLS - end)));
   for (let cell = 0; cell < CELLS; cell++) {
     const width = at(ends, cell + 1) - at(ends, cell);
     reached[cell + 1] = at(reached, cell) + (width * (at(density, cell) + at(density, cell + 1))) / 2;

@@ -1,3 +1,4 @@
+import {groups, least} from "d3-array";
 import type {FioOption} from "../catalog/operations-schemas.js";
 import {metricLabels} from "../catalog/vocabulary.js";
 import {say} from "../model/say.js";
@@ -94,13 +95,10 @@ function resultsIn(document: JsonDocument) {
   const of = {version: typeof version === "string" ? version : "", global};
   if (Array.isArray(jobs)) return [{host: "", jobs, ...of}];
   if (!Array.isArray(ofClients)) return [];
-  const nodes = new Map<string, unknown[]>();
-  for (const job of ofClients.filter(isObject)) {
-    const host = `${job.hostname}:${job.port}`;
-    if (job.jobname !== SUM) nodes.set(host, [...(nodes.get(host) ?? []), job]);
-  }
-  const isAlone = (host: string) => [...nodes.keys()].filter((other) => nameOf(other) === nameOf(host)).length === 1;
-  return [...nodes].map(([host, own]) => ({host: isAlone(host) ? nameOf(host) : host, jobs: own, ...of}));
+  const own = ofClients.filter(isObject).filter(({jobname}) => jobname !== SUM);
+  const nodes = groups(own, ({hostname, port}) => `${hostname}:${port}`);
+  const isAlone = (host: string) => nodes.filter(([other]) => nameOf(other) === nameOf(host)).length === 1;
+  return nodes.map(([host, jobs]) => ({host: isAlone(host) ? nameOf(host) : host, jobs, ...of}));
 }
 
 const nameOf = (host: string) => host.replace(/:\d+$/, "");
@@ -283,11 +281,6 @@ type Goal = Pick<CheckedValue, "target"> & {readonly explain: string};
 function goalOf(targets: Plan["targets"], metric: "fsync-p99" | "sequential-iops" | "iops"): Goal | undefined {
   const [found, target] = [targets.find((one) => one.metric === metric), targetValue(targets, metric)];
   return found && target !== undefined ? {target, explain: targetPath(found)} : undefined;
-}
-
-function least<T>(all: readonly T[], by: (one: T) => number): T | undefined {
-  const [first, ...others] = all;
-  return first && others.reduce((best, one) => (by(one) < by(best) ? one : best), first);
 }
 
 function worstWords(jobs: readonly JobOfNode[], {node, job}: JobOfNode, texts: VerifyTexts): string {

@@ -1,12 +1,13 @@
 import {readFileSync} from "node:fs";
 import {expect, test} from "vitest";
-import {costProblem, exitCode, exitCodeLines} from "../../../src/lib/cli/exit-codes.js";
-import {helpText} from "../../../src/lib/cli/help.js";
+import {costProblem, exitCode} from "../../../src/lib/cli/exit-codes.js";
+import {helpText} from "../../help.js";
 
-test("exitCodeLines() has the five codes, and help and its page have the same table", () => {
-  const rows = exitCodeLines().map((line) => /^ {2}(\d) {2}(.+)$/.exec(line)?.slice(1) ?? []);
+test("the help has the five exit codes, and its page has the same table", () => {
+  const rows = (helpText().split("Exit codes:\n")[1] ?? "")
+    .split("\n")
+    .map((line) => /^ {2}(\d) {2}(.+)$/.exec(line)?.slice(1) ?? []);
   expect(rows.map(([code]) => code)).toEqual(["0", "1", "2", "3", "4"]);
-  expect(helpText()).toContain(`Exit codes:\n${exitCodeLines().join("\n")}`);
   const page = readFileSync("docs/command-line.md", "utf8").replaceAll("`", "");
   const table = [...page.matchAll(/^\| (\d) \| (.+) \|$/gm)].map(([, code, meaning]) => [code, meaning]);
   expect(table).toEqual(rows);

@@ -2,10 +2,10 @@ import {expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {growFlagOf} from "../../../src/lib/cli/command-arguments.js";
 import type {Result} from "../../../src/lib/cli/files.js";
-import {helpText} from "../../../src/lib/cli/help.js";
 import {run} from "../../../src/lib/cli/run.js";
 import {growthKeys} from "../../../src/lib/growth/fields.js";
 import {cliFiles} from "../../cli-files.js";
+import {helpText} from "../../help.js";
 import {catalog} from "../../library.js";
 
 async function result(args: string, files: Record<string, string> = {}): Promise<Result> {

@@ -1,11 +1,11 @@
 import {expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
-import {helpText} from "../../../src/lib/cli/help.js";
 import {run} from "../../../src/lib/cli/run.js";
 import {formatPriceBook} from "../../../src/lib/cost/own-prices.js";
 import {riskOf} from "../../../src/lib/risk/risk.js";
 import {fieldKeys, flagOf} from "../../../src/lib/scenario/fields.js";
 import {cliFiles} from "../../cli-files.js";
+import {helpText} from "../../help.js";
 import {catalog, priceBook, pricedCatalog} from "../../library.js";
 
 async function headroom(args: string): Promise<string> {
