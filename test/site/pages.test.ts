@@ -36,6 +36,7 @@ for (const {path, question} of sitePages)
     expect.soft(await clipped(page), "clipped at 390 px").toEqual([]);
     await resize(page, wide);
     await keepFewOfAKind(page);
+    await page.evaluate(() => scrollTo(0, 0)); // what is scrolled half below the bar would count as too small
     expect.soft(await violations(page), "axe, light").toEqual([]);
     await page.emulateMedia({colorScheme: "dark"});
     expect.soft(await violations(page, ["color-contrast"]), "axe, dark").toEqual([]); // nothing else changes with the theme

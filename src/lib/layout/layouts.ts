@@ -7,6 +7,7 @@ import type {Region} from "../scenario/field-kinds.js";
 import {fields, layouts, type ScenarioInput} from "../scenario/fields.js";
 import {limitUsed} from "../sizing/limits.js";
 import {inOneRegion, type Layout} from "../sizing/management.js";
+import {sentences} from "../text/format.js";
 import {fleetRttOf, rttMatrix, stretchedSentence} from "./latency.js";
 
 /** A way to manage the fleet, with its bill, and what is lost when a part of it fails. */
@@ -107,7 +108,8 @@ export function faultOf(plan: Plan): string {
   const over = plan.limits.find((limit) => limit.status === "over" && limit.class !== "policy");
   const obstacle = plan.notices.find(({obstacle}) => obstacle)?.obstacle;
   const edition = plan.notices.find(({code, level}) => level === "warning" && againstLayout.includes(code));
-  return obstacle ?? (over ? `${limitUsed(over)}.` : (edition?.message ?? ""));
+  const [why = ""] = sentences(obstacle ?? (over ? `${limitUsed(over)}.` : (edition?.message ?? "")));
+  return why; // what would mend it is another layout, and stands beside it
 }
 
 type Judged = Pick<LayoutOption, "plan" | "losses">;
