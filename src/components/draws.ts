@@ -45,8 +45,8 @@ export function draws<S extends Subject>(
   });
 }
 
-/** The answer of the first page, or what stands below it, worked out beside the page; what a cell shows stays until it is there. */
-export function overview<S extends "answer" | "overview">(
+/** The answer of the first page, what stands below it, or what is paid, worked out beside the page; what a cell shows stays until it is there. */
+export function overview<S extends "answer" | "overview" | "money">(
   about: S,
   input: ScenarioInput,
   growth: string,
@@ -54,12 +54,6 @@ export function overview<S extends "answer" | "overview">(
 ) {
   planner ??= open();
   return ask(planner, input, {about, growth, today}) as Promise<Answers[S]>;
-}
-
-/** What is paid for a fleet and when, worked out in the same way. */
-export function paymentsAhead(input: ScenarioInput, growth: string, today: string): Promise<Answers["money"]> {
-  planner ??= open();
-  return ask(planner, input, {about: "money", growth, today}) as Promise<Answers["money"]>;
 }
 
 /** The same years in every layout: in a worker of their own, so that no other answer waits for them. */

@@ -1,6 +1,5 @@
 import {least} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {termWords} from "../cost/cost.js";
 import {say} from "../model/say.js";
 import {infeasibleText, isInfeasible, isSpread, paidWords} from "../plan/headline.js";
 import {hardwareOf} from "../plan/plan.js";
@@ -19,9 +18,4 @@ export function answer(compared: readonly Compared[], catalog: Catalog): string 
     ...(possible.length ? each : [say(catalog, "compared-none")]),
     ...compared.flatMap(({name, plan}) => infeasibleText(plan, catalog, name) || [])
   ].join(" ");
-}
-
-/** For how long a plan pays at the start: "for 60 months"; "" where it pays nothing then. */
-export function prepaidTerm({plan: {cost, scenario}, catalog: {prices}}: Compared): string {
-  return cost && prices ? termWords(cost, scenario, prices) : "";
 }

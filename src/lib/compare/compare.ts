@@ -9,11 +9,11 @@ import {failureScopes} from "../failure/losses.js";
 import {type FailureRow, minutesWithoutManagement, worstFailure} from "../failure/messages.js";
 import type {Money} from "../growth/money.js";
 import type {Ahead} from "../growth/outlook.js";
-import {isNoBetter, type LayoutOption, layoutsOf} from "../layout/layouts.js";
+import {faultOf, isNoBetter, type LayoutOption, layoutsOf} from "../layout/layouts.js";
 import type {Notice} from "../model/bill.js";
 import {fixedRange, type Range} from "../model/estimates.js";
 import {notice} from "../model/say.js";
-import {isInfeasible, purchaseRegions} from "../plan/headline.js";
+import {purchaseRegions} from "../plan/headline.js";
 import {hostsOf, type Plan} from "../plan/plan.js";
 import {rollUpOfRole} from "../plan/roll-up.js";
 import {type FieldKey, fieldKeys, fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
@@ -296,10 +296,10 @@ export function pricedBy(cost: NonNullable<Plan["cost"]>): string {
 /** More options than these are no decision any more. */
 const MOST_TO_DECIDE = 3;
 
-/** Layouts feasible in the present regions of which none is beaten in cost and in losses, better ones first. */
+/** Layouts that work in the present regions of which none is beaten in cost and in losses, better ones first. */
 export function layoutsToDecide(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
   const options = layoutsOf(input, catalog);
-  const others = feasibleOthers(options).filter(({hypothetical}) => !hypothetical);
+  const others = options.filter(({isCurrent, hypothetical, plan}) => !isCurrent && !hypothetical && !faultOf(plan));
   const current = options.find(({isCurrent}) => isCurrent);
   const worth = others.filter((option, index) => {
     const isBeaten = (other: LayoutOption, place: number) =>
@@ -309,10 +309,6 @@ export function layoutsToDecide(input: ScenarioInput, catalog: Catalog): Scenari
   const better = worth.filter((option) => current && isNoBetter(current, option));
   const chosen = [...new Set([...better, ...worth])].slice(0, MOST_TO_DECIDE - 1);
   return [input, ...chosen.map((option) => named(input, option))];
-}
-
-function feasibleOthers(options: readonly LayoutOption[]): LayoutOption[] {
-  return options.filter(({isCurrent, plan}) => !isCurrent && !isInfeasible(plan));
 }
 
 function named({name}: ScenarioInput, {id, input}: LayoutOption): ScenarioInput {

@@ -1,5 +1,4 @@
 import type {Catalog} from "../catalog/tables.js";
-import {prepaidTerm} from "../compare/answer.js";
 import {lastingRow, type Memo, type MemoOption, recommendation} from "../compare/memo.js";
 import {failureScopes} from "../failure/losses.js";
 import {scopeWords} from "../failure/messages.js";
@@ -41,7 +40,7 @@ function paidRows(options: readonly MemoOption[]): OptionRow[] {
     .map(({name}, index): OptionRow => {
       const own = (option: MemoOption) => rowsOf(option)[index];
       const otherDay = (option: MemoOption) => (own(option)?.name === name ? "" : (own(option)?.name ?? ""));
-      return {name: `${name} (USD)`, of: (option) => own(option)?.usd ?? "", note: index ? otherDay : prepaidTerm};
+      return {name: `${name} (USD)`, of: (option) => own(option)?.usd ?? "", note: otherDay};
     });
   const spread = {
     name: "Spread over the years (USD a month)",

@@ -1,13 +1,11 @@
 import type {PriceBookId} from "../catalog/price-books.js";
 import type {GrowthAhead} from "../growth/growth.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {formatNumber, formatPercent} from "../text/format.js";
 import type {GrowthRisk} from "./growth-chances.js";
 import type {LayoutsAhead} from "./layouts-ahead.js";
 import type {FirstAnswer, Overview} from "./overview.js";
 import type {Risk} from "./risk.js";
 import type {Outcome, outcomeAnswer} from "./sensitivity.js";
-import {formatDrawn} from "./summary.js";
 
 /** Which plan is asked about. It travels to a worker, and so holds data alone. */
 export interface RiskSetting {
@@ -51,26 +49,21 @@ export interface OutcomeWords {
   readonly outcome: Outcome;
   readonly name: string;
   readonly unit: string;
-  readonly write: (value: number) => string;
 }
 
-const whole = (value: number) => formatNumber(Math.round(value));
-
 export const resultWords = [
-  {outcome: "month", name: "Cost", unit: "USD a month", write: formatDrawn},
-  {outcome: "nodes", name: "Nodes needed", unit: "nodes", write: whole},
-  {outcome: "vcpu", name: "vCPU needed", unit: "vCPU", write: formatDrawn},
-  {outcome: "memoryGiB", name: "Memory needed", unit: "GiB", write: formatDrawn},
-  {outcome: "storageGB", name: "Block storage needed", unit: "GB", write: formatDrawn},
-  {outcome: "objectTB", name: "Object storage", unit: "TB", write: formatDrawn},
-  {outcome: "managementClusters", name: "Management clusters", unit: "management clusters", write: whole}
+  {outcome: "month", name: "Cost", unit: "USD a month"},
+  {outcome: "nodes", name: "Nodes needed", unit: "nodes"},
+  {outcome: "vcpu", name: "vCPU needed", unit: "vCPU"},
+  {outcome: "memoryGiB", name: "Memory needed", unit: "GiB"},
+  {outcome: "storageGB", name: "Block storage needed", unit: "GB"},
+  {outcome: "objectTB", name: "Object storage", unit: "TB"},
+  {outcome: "managementClusters", name: "Management clusters", unit: "management clusters"}
 ] as const satisfies readonly OutcomeWords[];
 
 export function outcomesOf({results, limits}: Pick<RiskSummary, "results" | "limits">): OutcomeWords[] {
   const there = resultWords.filter(({outcome}) => outcome === "managementClusters" || results[outcome] !== undefined);
-  const ofLimits = limits.map(
-    ({id, label}): OutcomeWords => ({outcome: `limit/${id}`, name: label, unit: "used", write: formatPercent})
-  );
+  const ofLimits = limits.map(({id, label}): OutcomeWords => ({outcome: `limit/${id}`, name: label, unit: "used"}));
   return [...there, ...ofLimits];
 }
 

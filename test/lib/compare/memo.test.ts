@@ -61,6 +61,7 @@ test("layoutsToDecide(input) has the plan as it is, and at most two layouts that
   expect(layoutsFor({clusters: 300, regions})).toEqual(["single", "regional"]); // several in one region need as much
   expect(layoutsFor({clusters: 300, regions, provider: "aws"})).toEqual(["single", "multi", "regional"]); // Europe is dearer
   expect(layoutsFor({clusters: 300, regions, layout: "hierarchical"})).toEqual(["hierarchical", "regional", "single"]); // regional has no global layer
+  expect(layoutsFor({clusters: 1_800, machines: 45_000, regions})).not.toContain("single"); // which is over its limits
   expect(layoutsToDecide({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual([
     "Q3",
     "Q3, several in one region"
