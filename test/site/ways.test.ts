@@ -62,8 +62,10 @@ test("what is chosen on one page is what the others order, and reasons stay", as
   expect(problems).toEqual([]);
 });
 
-test("the decision prints on one sheet, and the order list on the one behind it", async () => {
-  const {page} = await visit("pages/memo?clusters=140&provider=aws&regions=us-east-1,eu-west-1&to=300&by=2028-12");
+test("the decision prints on one sheet, and its steps and order list on the one behind it", async () => {
+  const {page} = await visit("pages/memo?clusters=140&provider=aws&regions=us-east-1,eu-west-1&to=300&by=2028-12", {
+    folded: true
+  });
   await untilStill(page);
   expect(await sheetsOf(page)).toBe(2);
 });

@@ -43,7 +43,7 @@ test("recommendation(options) names the picked one with its cost, and what more 
   );
   const until = `until ${dateText(addMonths(firstOfNextMonth(today.toISOString()), 36))}`;
   expect(recommendation(options, fleet, priced)).toBe(
-    `We recommend A: One, one management cluster, for ${formatUsd(a)} a month. It costs least ${until}. It has the fewest nodes to run. This is for ${fleet}. Fleet management survives the loss of a zone, but not of a management cluster or a region. B costs ${formatUsd(inB - inA)} more ${until}, and also survives the loss of a management cluster.`
+    `We recommend A: One, one management cluster, for ${formatUsd(a)} a month. It costs least ${until}. It has the fewest virtual machines to run. This is for ${fleet}. Fleet management survives the loss of a zone, but not of a management cluster or a region. B costs ${formatUsd(inB - inA)} more ${until}, and also survives the loss of a management cluster.`
   );
   expect(recommendation(options.toReversed(), fleet, priced)).toBe(
     `We recommend B: 3 management clusters in 1 region, for ${formatUsd(b)} a month. This is for ${fleet}. ${options[1]?.survives} A costs ${formatUsd(inB - inA)} less ${until}, but does not survive the loss of a management cluster.`
