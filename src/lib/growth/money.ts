@@ -74,7 +74,7 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
     ...money,
     until: dateText(money.until),
     isPaid: whole("atStart") > 0,
-    own: whole("ownAtStart"),
+    own: money.atStart > money.ownAtStart && whole("ownAtStart"),
     ownEachMonth: Math.round(money.ownEachMonth),
     hasTerms: !money.isOnHosts && money.atStart > money.ownAtStart,
     lastMonth: whole("lastMonth") !== whole("eachMonth") && whole("lastMonth"),
