@@ -88,6 +88,6 @@ function answersTo(input: ScenarioInput, priced: typeof catalog) {
     books: booksCompared(input, catalogs).map(inALine),
     commitments: commitmentsOf(input, priced).map(inALine),
     next: outgrownName(capacityReached(planned), planned),
-    workload: workloadHeadline(today, beyondMeasured(today.cluster, {catalog, reference}), catalog)
+    workload: workloadHeadline(today, beyondMeasured(today, {catalog, reference}), catalog)
   };
 }

@@ -187,7 +187,7 @@ test("rules that are no formulas say so, and these are all", async () => {
       "rollout/scale-out.ts quadraticPart: fitted",
       "sizing/node-sizes.ts vcpuOfClass: looked-up",
       "sizing/management-clusters.ts carriedClusters: searched",
-      "workload/addons.ts paceByDefault: searched"
+      "workload/figures.ts paceByDefault: searched"
     ].sort()
   );
 });

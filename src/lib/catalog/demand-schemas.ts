@@ -1,4 +1,4 @@
-import type {z} from "zod";
+import {z} from "zod";
 import {date, ids, note, oneOf, orNull, quantity, sourcedRow, text, wholeNumber, yesNo} from "./read-table.js";
 import {
   constantUnits,
@@ -153,6 +153,25 @@ export const reconcilerRow = sourcedRow({
   manager: oneOf(managers),
   counts: oneOf(["cluster", "machineDeployment", "machine", "machineHealthCheck"]),
   flag: text
+});
+
+/** The head of data/workload/figures.yaml says how terms are written; a limit's demand and capacity are terms too. */
+export const workloadFigureRow = z.strictObject({
+  id: text,
+  field: text.optional(),
+  label: text.default(""),
+  unit: note.default(""),
+  formula: text
+});
+
+export const workloadLimitRow = z.strictObject({
+  id: text,
+  label: text,
+  unit: text,
+  class: oneOf(limitClasses),
+  source: text,
+  demand: text,
+  capacity: text
 });
 
 export type ObjectKind = z.infer<typeof objectKindRow>;

@@ -98,6 +98,8 @@ export const referenceTables = {
   prismSizes: table("guide/prism-central-sizes.csv", guide.prismSizeRow),
   kubernetesThresholds: table("upstream/kubernetes-thresholds.csv", reference.thresholdRow),
   workloadConstants: table("workload/constants.csv", demand.constantRow),
+  workloadFigures: table("workload/figures.yaml", demand.workloadFigureRow),
+  workloadLimits: table("workload/limits.csv", demand.workloadLimitRow),
   workloadPractices: table("workload/practices.csv", guide.practiceRow),
   notPredicted: table("not-predicted.csv", guide.notPredictedRow)
 };

@@ -47,7 +47,7 @@ export function formulaOf(write: Rule["write"], names: readonly string[] = []): 
  * The formula of a template whose terms stand behind their names: `{machines}${machines} × {seconds each}${seconds}`. Terms
  * without names are called as their values are.
  */
-export const formulaIn = once((template: TemplateStringsArray): Rule => {
+export const formulaIn = once((template: readonly string[]): Rule => {
   const parts = template.map((part) => part.replace(/\s+/g, " "));
   const text = parts.join("").trim();
   const withTerms = (terms: readonly string[]) => parts.map((part, index) => part + (terms[index] ?? "")).join("");

@@ -1,18 +1,16 @@
+import {sort} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {limitClassWords} from "../catalog/vocabulary.js";
+import {limitClasses, limitClassWords} from "../catalog/vocabulary.js";
 import type {Explanation} from "../model/explanation.js";
 import {explaining} from "../model/explanation.js";
 import {say} from "../model/say.js";
-import {inNumbers, type Numbers} from "../model/value.js";
+import {estimateOf, figure, inNumbers, type Numbers, numberOf} from "../model/value.js";
 import {isExplanation} from "../plan/explain.js";
 import type {Plan} from "../plan/plan.js";
+import {statusAt, tightFrom} from "../sizing/limits.js";
 import {formatPercent} from "../text/format.js";
-import {dnsOf, federationOf, hpaOf, policiesOf, savingsOf, tracingOf} from "./addons.js";
-import {clusterOf, type WorkloadCluster} from "./cluster.js";
-import {contextOf, type WorkloadTables} from "./context.js";
-import {controlPlaneOf, metricsOf, nodesOf, schedulerOf, volumesOf} from "./control-plane.js";
 import {completeWorkload, type WorkloadInput} from "./fields.js";
-import {addressesOf, overLimits, workloadLimits} from "./limits.js";
+import {figuresFor, type WorkloadTables} from "./figures.js";
 
 /** One workload cluster, from the plan's density or as set. Pure, like the plan itself. */
 export function workload(plan: Plan, input: WorkloadInput, tables: WorkloadTables): Workload {
@@ -21,29 +19,28 @@ export function workload(plan: Plan, input: WorkloadInput, tables: WorkloadTable
 
 /** The workload cluster in values; explanations of paths that begin with "workload" are this. */
 export function workloadWith(plan: Plan, input: WorkloadInput, tables: WorkloadTables) {
-  const context = contextOf(completeWorkload(input), tables);
-  const cluster = clusterOf(plan, context);
-  const controlPlane = controlPlaneOf(cluster, context);
-  const parts = {
-    cluster,
-    controlPlane,
-    scheduler: schedulerOf(cluster, context),
-    nodes: nodesOf(context),
-    addresses: addressesOf(cluster, context),
-    dns: dnsOf(cluster, context),
-    policies: policiesOf(cluster, context),
-    volumes: volumesOf(cluster, context),
-    hpa: hpaOf(context),
-    metrics: metricsOf(cluster, context),
-    tracing: tracingOf(controlPlane, context),
-    savings: savingsOf(cluster, context),
-    federation: federationOf(cluster, context)
+  const {workloadFigures, workloadLimits} = tables.reference;
+  const {figureOf, termOf} = figuresFor(plan.scenario, completeWorkload(input), tables);
+  const limits = workloadLimits.map((row) => {
+    const [demand, capacity] = [figureOf(row.demand), estimateOf(termOf(row.capacity)).likely];
+    const used = figure(`${row.label}, used`, "ratio")`{total}${demand} / {parts}${capacity}`;
+    const status = statusAt(numberOf(used.likely), tightFrom({headroomPercent: 0}, tables.catalog));
+    return {...row, demand, capacity, used, status};
+  });
+  return {
+    figures: Object.fromEntries(workloadFigures.map(({id}) => [id, figureOf(id)])),
+    /** The nearest first; ties go to hard ones, then to advice. */
+    limits: sort(
+      limits,
+      ({used}) => -numberOf(used.likely),
+      (limit) => limitClasses.indexOf(limit.class)
+    )
   };
-  return {...parts, limits: workloadLimits(parts, context)};
 }
 
-type WorkloadValues = ReturnType<typeof workloadWith>;
-export type Workload = Numbers<WorkloadValues>;
+export type Workload = Numbers<ReturnType<typeof workloadWith>>;
+
+const likelyIn = ({figures}: Workload, id: string) => figures[id]?.likely ?? Number.NaN;
 
 /**
  * Explains a number of the workload cluster: `workload.dns.replicas.likely`, `workload.limits.cluster-pods.used.high`.
@@ -51,14 +48,15 @@ export type Workload = Numbers<WorkloadValues>;
  * @throws Error that names the path where it leads to no number.
  */
 export function explainWorkload(plan: Plan, input: WorkloadInput, tables: WorkloadTables, path: string): Explanation {
-  const explained: unknown = explaining(() => workloadWith(plan, input, tables));
-  const found = path.split(".").slice(1).reduce<unknown>(step, explained);
+  const {figures, limits} = explaining(() => workloadWith(plan, input, tables));
+  const [, part, id, ...rest] = path.split(".");
+  const from = part === "limits" ? limits.find((limit) => limit.id === id) : figures[`${part}.${id}`];
+  const found = rest.reduce<unknown>(step, from);
   if (!isExplanation(found)) throw new Error(`${path}: is not a number of the workload cluster`);
   return found;
 }
 
 function step(from: unknown, key: string): unknown {
-  if (Array.isArray(from)) return from.find(({id}) => id === key);
   if (typeof from !== "object" || from === null || isExplanation(from)) return undefined;
   return Object.hasOwn(from, key) ? (from as Record<string, unknown>)[key] : undefined;
 }
@@ -67,18 +65,19 @@ function step(from: unknown, key: string): unknown {
 const FAR = 0.5;
 
 export function workloadHeadline(workload: Workload, beyond: readonly Beyond[], catalog: Catalog): string {
-  const {cluster, controlPlane, dns, addresses, limits} = workload;
+  const {limits} = workload;
+  const likely = (id: string) => likelyIn(workload, id);
   const [first] = limits;
-  const over = overLimits(limits).length;
+  const over = limits.filter(({status}) => status === "over").length;
   const tests = beyond.find(({id}) => id === "nodes" || id === "pods");
   const standing = (first?.used.likely ?? 0) < FAR ? "far" : first?.status;
   const said = [
-    say(catalog, `workload/${standing}`, {nodes: cluster.nodes.likely, over}),
+    say(catalog, `workload/${standing}`, {nodes: likely("cluster.nodes"), over}),
     say(catalog, "workload/needs", {
-      pods: cluster.pods.likely,
-      apiServers: controlPlane.apiServers.likely,
-      dns: Math.max(dns.replicas.likely, dns.external.likely), // the guide's rule is below what was measured
-      range: addresses.range.likely
+      pods: likely("cluster.pods"),
+      apiServers: likely("controlPlane.apiServers"),
+      dns: Math.max(likely("dns.replicas"), likely("dns.external")), // the guide's rule is below what was measured
+      range: likely("addresses.range")
     }),
     first &&
       say(catalog, "workload/limit", {
@@ -91,32 +90,22 @@ export function workloadHeadline(workload: Workload, beyond: readonly Beyond[], 
   return said.filter(Boolean).join(" ");
 }
 
-export interface Beyond {
-  readonly id: string;
-  readonly message: string;
-  readonly source: string;
-}
+type Beyond = ReturnType<typeof beyondMeasured>[number];
 
 /** What this cluster asks of figures beyond the range they were measured over. */
-export function beyondMeasured(
-  {nodes, pods}: Numbers<WorkloadCluster>,
-  {catalog, reference}: WorkloadTables
-): Beyond[] {
+export function beyondMeasured(workload: Workload, {catalog, reference}: WorkloadTables) {
+  const [nodes, pods] = [likelyIn(workload, "cluster.nodes"), likelyIn(workload, "cluster.pods")];
   const tested = (id: string) => reference.kubernetesThresholds.find((row) => row.id === id)?.value ?? 0;
   const constant = (id: string) => reference.workloadConstants.find((row) => row.id === id)?.likely ?? 0;
   const etcdNodes = Math.max(...catalog.etcdClasses.map(({exampleNodes}) => exampleNodes));
   const ranges: readonly [id: string, asked: number, measured: number, source: string][] = [
-    ["nodes", nodes.likely, tested("cluster-nodes"), "k8s-slos"],
-    ["pods", pods.likely, tested("cluster-pods"), "k8s-slos"],
-    ["dns-memory", pods.likely, constant("pods-at-churn"), "coredns-scaling"],
-    ["etcd-class", nodes.likely, etcdNodes, "etcd-hardware"],
-    ["autoscaler", nodes.likely, constant("autoscaler-nodes"), "cluster-autoscaler"]
+    ["nodes", nodes, tested("cluster-nodes"), "k8s-slos"],
+    ["pods", pods, tested("cluster-pods"), "k8s-slos"],
+    ["dns-memory", pods, constant("pods-at-churn"), "coredns-scaling"],
+    ["etcd-class", nodes, etcdNodes, "etcd-hardware"],
+    ["autoscaler", nodes, constant("autoscaler-nodes"), "cluster-autoscaler"]
   ];
   return ranges
     .filter(([, asked, measured]) => asked > measured)
-    .map(([id, asked, measured, source]) => ({
-      id,
-      message: say(catalog, `workload/${id}`, {asked, measured}),
-      source
-    }));
+    .map(([id, asked, measured, source]) => ({id, message: say(catalog, `workload/${id}`, {asked, measured}), source}));
 }

@@ -3,9 +3,8 @@ import {expect, test} from "vitest";
 import {levels} from "../../../src/lib/model/estimates.js";
 import type {Numbers} from "../../../src/lib/model/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import type {WorkloadFigure} from "../../../src/lib/workload/context.js";
 import type {WorkloadInput} from "../../../src/lib/workload/fields.js";
-import {overLimits} from "../../../src/lib/workload/limits.js";
+import type {WorkloadFigure} from "../../../src/lib/workload/figures.js";
 import {beyondMeasured, explainWorkload, type Workload, workload} from "../../../src/lib/workload/workload.js";
 import golden from "../../golden/workload.json" with {type: "json"};
 import {catalog, reference} from "../../library.js";
@@ -17,6 +16,13 @@ const tables = {catalog, reference};
 const fleet = plan({clusters: 300}, catalog);
 const of = (input: WorkloadInput, from = fleet) => workload(from, input, tables);
 const likely = (figure: Numbers<WorkloadFigure>) => figure.likely;
+const overLimits = (limits: Workload["limits"]) => limits.filter(({status}) => status === "over");
+
+function at({figures}: Workload, id: string): Numbers<WorkloadFigure> {
+  const figure = figures[id];
+  if (!figure) throw new Error(`no figure ${id}`);
+  return figure;
+}
 
 interface Case {
   readonly id: string;
@@ -32,15 +38,15 @@ const cases = golden.cases as unknown as Case[];
 /** What the model says of a golden case, by the first of its inputs. */
 const answers: Readonly<Record<string, (input: Case["input"]) => Record<string, number>>> = {
   replicas: ({replicas = 0, metric = 0, target = 0}) => {
-    const {hpa} = of({hpaReplicas: replicas, hpaMetric: metric, hpaTarget: target});
-    return {desired: hpa.desired.likely, raw: hpa.raw.likely};
+    const cluster = of({hpaReplicas: replicas, hpaMetric: metric, hpaTarget: target});
+    return {desired: at(cluster, "hpa.desired").likely, raw: at(cluster, "hpa.raw").likely};
   },
-  req_s: ({req_s = 0}) => ({instances: of({requests: req_s}).controlPlane.apiServers.likely}),
-  qps: ({qps = 0}) => ({coredns: of({dnsQueries: qps}).dns.replicas.likely}),
-  volumes: ({volumes = 0}) => ({hours: of({volumes}).volumes.provisionHours.likely}),
+  req_s: ({req_s = 0}) => ({instances: at(of({requests: req_s}), "controlPlane.apiServers").likely}),
+  qps: ({qps = 0}) => ({coredns: at(of({dnsQueries: qps}), "dns.replicas").likely}),
+  volumes: ({volumes = 0}) => ({hours: at(of({volumes}), "volumes.provisionHours").likely}),
   clusters: ({clusters = 0, nodes = 0, pods = 0}) => {
-    const {federation} = of({members: clusters, nodes, pods});
-    return {nodes: federation.nodes.likely, pods: federation.pods.likely};
+    const cluster = of({members: clusters, nodes, pods});
+    return {nodes: at(cluster, "federation.nodes").likely, pods: at(cluster, "federation.pods").likely};
   }
 };
 
@@ -54,29 +60,28 @@ for (const {id, input, expected, tolerance, source} of cases) {
 }
 
 test("workload() takes nodes and pods from the plan's density until they are set", () => {
-  expect(likely(of({}).cluster.nodes)).toBe(20);
-  expect(likely(of({}).cluster.pods)).toBe(600);
-  expect(likely(of({}, plan({clusters: 1, machines: 400}, catalog)).cluster.nodes)).toBe(400);
-  expect(likely(of({nodes: 7, pods: 0}).cluster.nodes)).toBe(7);
-  expect(likely(of({nodes: 7, pods: 0}).cluster.podsPerNode)).toBe(0);
+  expect(likely(at(of({}), "cluster.nodes"))).toBe(20);
+  expect(likely(at(of({}), "cluster.pods"))).toBe(600);
+  expect(likely(at(of({}, plan({clusters: 1, machines: 400}, catalog)), "cluster.nodes"))).toBe(400);
+  expect(likely(at(of({nodes: 7, pods: 0}), "cluster.nodes"))).toBe(7);
+  expect(likely(at(of({nodes: 7, pods: 0}), "cluster.podsPerNode"))).toBe(0);
 });
 
 test("workload() counts addresses: a /24 holds 254, a /23 510, and a /16 has 256 ranges of /24", () => {
-  const at = (input: WorkloadInput) => of(input).addresses;
-  expect(likely(at({nodeMask: 24}).perNode)).toBe(254);
-  expect(likely(at({nodeMask: 23}).perNode)).toBe(510);
-  expect(likely(at({nodeMask: 24, maxPods: 500}).fit)).toBe(253); // one is the gateway's
-  expect(likely(at({podRange: 16}).ranges)).toBe(256);
-  expect(likely(at({nodes: 256}).range)).toBe(16);
-  expect(likely(at({nodes: 257}).range)).toBe(15);
-  expect(likely(at({nodes: 5_000}).range)).toBe(11);
-  expect(likely(at({services: 254}).serviceRange)).toBe(24);
+  expect(likely(at(of({nodeMask: 24}), "addresses.perNode"))).toBe(254);
+  expect(likely(at(of({nodeMask: 23}), "addresses.perNode"))).toBe(510);
+  expect(likely(at(of({nodeMask: 24, maxPods: 500}), "addresses.fit"))).toBe(253); // one is the gateway's
+  expect(likely(at(of({podRange: 16}), "addresses.ranges"))).toBe(256);
+  expect(likely(at(of({nodes: 256}), "addresses.range"))).toBe(16);
+  expect(likely(at(of({nodes: 257}), "addresses.range"))).toBe(15);
+  expect(likely(at(of({nodes: 5_000}), "addresses.range"))).toBe(11);
+  expect(likely(at(of({services: 254}), "addresses.serviceRange"))).toBe(24);
   const [first] = of({nodes: 300, podRange: 16}).limits;
   expect(first).toMatchObject({id: "pod-range", class: "hard", status: "over", capacity: 256});
 });
 
 test("workload() bounds an HPA by least, most and tolerance", () => {
-  const desired = (input: WorkloadInput) => likely(of(input).hpa.desired);
+  const desired = (input: WorkloadInput) => likely(at(of(input), "hpa.desired"));
   expect(desired({})).toBe(5);
   expect(desired({hpaMetric: 500})).toBe(10); // at most
   expect(desired({hpaMetric: 5})).toBe(2); // at least
@@ -89,8 +94,7 @@ test("workload() bounds an HPA by least, most and tolerance", () => {
 
 test("workload() paces an HPA as S004 says and as it is by default", () => {
   const pace = (input: WorkloadInput) => {
-    const {minutes, minutesByDefault} = of(input).hpa;
-    return [minutes.likely, minutesByDefault.likely];
+    return ["hpa.minutes", "hpa.minutesByDefault"].map((id) => at(of(input), id).likely);
   };
   expect(pace({})).toEqual([1, 0.25]); // 3 to 5
   expect(pace({hpaReplicas: 2, hpaMetric: 800, hpaMax: 32})).toEqual([4, 1]); // 2, 4, 8, 16, 32; by default 2, 6, 12, 24, 32
@@ -99,17 +103,17 @@ test("workload() paces an HPA as S004 says and as it is by default", () => {
 });
 
 test("workload() schedules as the slowest of benchmark, calls and etcd allows", () => {
-  expect(of({}).scheduler.throughput).toMatchObject({low: 50, likely: 50, high: 50});
-  expect(of({schedulerCalls: 5_000}).scheduler.throughput).toMatchObject({low: 100, high: 250});
-  const looksAt = (nodes: number) => likely(of({nodes}).scheduler.looksAt);
+  expect(at(of({}), "scheduler.throughput")).toMatchObject({low: 50, likely: 50, high: 50});
+  expect(at(of({schedulerCalls: 5_000}), "scheduler.throughput")).toMatchObject({low: 100, high: 250});
+  const looksAt = (nodes: number) => likely(at(of({nodes}), "scheduler.looksAt"));
   expect([50, 100, 200, 1_000, 5_000, 10_000].map(looksAt)).toEqual([50, 100, 100, 420, 500, 500]);
 });
 
 test("workload() attaches S004's 50,000 volumes in 83 minutes, and in 14 hours by default", () => {
-  const {volumes} = of({volumes: 50_000});
-  expect(likely(volumes.attachMinutes)).toBeCloseTo(83.33, 2);
-  expect(likely(volumes.attachMinutesByDefault)).toBeCloseTo(833.3, 1);
-  expect(likely(volumes.nodesForEbs)).toBe(1_283);
+  const cluster = of({volumes: 50_000});
+  expect(likely(at(cluster, "volumes.attachMinutes"))).toBeCloseTo(83.33, 2);
+  expect(likely(at(cluster, "volumes.attachMinutesByDefault"))).toBeCloseTo(833.3, 1);
+  expect(likely(at(cluster, "volumes.nodesForEbs"))).toBe(1_283);
 });
 
 test("workload() at Kubernetes' thresholds is at its limits, and beyond them says so", () => {
@@ -117,17 +121,13 @@ test("workload() at Kubernetes' thresholds is at its limits, and beyond them say
   const used = (id: string) => full.limits.find((limit) => limit.id === id)?.used.likely;
   for (const id of ["cluster-nodes", "cluster-pods", "cluster-services", "cluster-containers", "cluster-churn"])
     expect(used(id)).toBe(1);
-  const ids = (nodes: number) => beyondMeasured(of({nodes}).cluster, tables).map(({id}) => id);
+  const ids = (nodes: number) => beyondMeasured(of({nodes}), tables).map(({id}) => id);
   expect(ids(1_000)).toEqual([]);
   expect(ids(5_000)).toEqual(["etcd-class", "autoscaler"]);
   expect(ids(5_001)).toEqual(["nodes", "pods", "dns-memory", "etcd-class", "autoscaler"]);
 });
 
-function figuresOf({limits, ...parts}: Workload): [string, Numbers<WorkloadFigure>][] {
-  return Object.entries(parts).flatMap(([part, figures]) =>
-    Object.entries(figures).map(([key, figure]): [string, Numbers<WorkloadFigure>] => [`${part}.${key}`, figure])
-  );
-}
+const figuresOf = ({figures}: Workload) => Object.entries(figures);
 
 test("workload() gives finite numbers with low <= likely <= high over the whole range of its fields", () => {
   fc.assert(
@@ -151,19 +151,19 @@ test("workload() with more nodes and pods needs no less of anything", () => {
   fc.assert(
     fc.property(size, ([nodes, more]) => {
       const [small, large] = [of({nodes}), of({nodes: nodes + more})];
-      for (const pick of [
-        ({controlPlane}: Workload) => controlPlane.apiServers,
-        ({controlPlane}: Workload) => controlPlane.writes,
-        ({controlPlane}: Workload) => controlPlane.watches,
-        ({controlPlane}: Workload) => controlPlane.database,
-        ({controlPlane}: Workload) => controlPlane.etcdVcpu,
-        ({dns}: Workload) => dns.replicas,
-        ({dns}: Workload) => dns.byNodes,
-        ({metrics}: Workload) => metrics.disk,
-        ({volumes}: Workload) => volumes.provisionHours,
-        ({scheduler}: Workload) => scheduler.allPods
+      for (const id of [
+        "controlPlane.apiServers",
+        "controlPlane.writes",
+        "controlPlane.watches",
+        "controlPlane.database",
+        "controlPlane.etcdVcpu",
+        "dns.replicas",
+        "dns.byNodes",
+        "metrics.disk",
+        "volumes.provisionHours",
+        "scheduler.allPods"
       ])
-        for (const level of levels) expect(pick(large)[level]).toBeGreaterThanOrEqual(pick(small)[level]);
+        for (const level of levels) expect(at(large, id)[level]).toBeGreaterThanOrEqual(at(small, id)[level]);
       expect(overLimits(large.limits).length).toBeGreaterThanOrEqual(overLimits(small.limits).length);
     }),
     {numRuns: tries(60)}
@@ -174,7 +174,7 @@ test("explainWorkload(path) gives back every number, from inputs and rows of dat
   const settings = {nodes: 800, ownEventsEtcd: true};
   const answer = of(settings);
   const explained = (path: string) => explainWorkload(fleet, settings, tables, path);
-  for (const [name, figure] of figuresOf(answer))
+  for (const [name, figure] of figuresOf(answer).filter(([id]) => id.includes(".")))
     for (const level of levels) expect(evaluate(explained(`workload.${name}.${level}`)), name).toBe(figure[level]);
   for (const {id, used, capacity} of answer.limits) {
     expect(evaluate(explained(`workload.limits.${id}.used.likely`))).toBe(used.likely);
