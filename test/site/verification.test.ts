@@ -8,7 +8,13 @@ test("a running cluster is judged from its file, and every other page then plans
   const {page, problems} = await visit("pages/verification");
   const drop = (name: string, text: string) =>
     page.locator("#own-files").setInputFiles({name, mimeType: "text/plain", buffer: Buffer.from(text)});
+  const tops = await Promise.all(
+    ["h1", "#cluster", ".drop"].map(async (part) => (await page.locator(part).boundingBox())?.y ?? 0)
+  );
+  expect(tops).toEqual(tops.toSorted((a, b) => a - b));
+  expect(await page.locator(".scenario").isVisible()).toBe(false);
   await drop("headroom-cluster.txt", written(lines));
+  await page.locator(".scenario").waitFor();
   await expect.poll(() => headlineOf(page)).toMatch(/^Your 7 nodes are (big enough|too small)/);
   expect(await page.locator(".steps pre").allTextContents()).toContainEqual(
     expect.stringContaining("--quota-backend-bytes=8589934592")
@@ -32,5 +38,23 @@ test("a running cluster is judged from its file, and every other page then plans
   await expect.poll(() => page.locator(".steps li").first().textContent()).toMatch(/^(Add|Give)/);
   await page.getByRole("button", {name: "Plan for this cluster"}).click();
   await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
+  expect(problems).toEqual([]);
+});
+
+test("My cluster, Limits and the first page say for how many clusters the same things are enough", async () => {
+  const {page, problems} = await visit("pages/verification");
+  const file = {name: "headroom-cluster.txt", mimeType: "text/plain", buffer: Buffer.from(written(lines))};
+  await page.locator("#own-files").setInputFiles(file);
+  await expect.poll(() => page.url()).toContain("ownNodes");
+  const enough = async () => {
+    await page.locator(".runs-out").waitFor();
+    return (await page.locator(".runs-out tbody b").allTextContents()).slice(0, 4);
+  };
+  const [mine, address] = [await enough(), await page.evaluate(() => location.href)];
+  expect(mine).toContain(`${/they carry (?:up to )?(\d+)/.exec(await headlineOf(page))?.[1]} clusters`);
+  for (const path of ["pages/limits", ""]) {
+    await open(page, address.replace("pages/verification", path));
+    expect(await enough(), path).toEqual(mine);
+  }
   expect(problems).toEqual([]);
 });

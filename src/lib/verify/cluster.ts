@@ -30,8 +30,6 @@ export interface OwnCluster {
   readonly platform: PlatformId | undefined;
   /** Whether there are ClusterClasses, which need a feature gate. */
   readonly hasClasses: boolean;
-  /** Cores and memory that all nodes use; undefined without metrics-server. */
-  readonly used: {readonly cores: number; readonly memoryGiB: number} | undefined;
   /** Parts that the user who ran the script may not read. */
   readonly unread: readonly string[];
   /** What it says to the queries that a plan is held against. */
@@ -81,7 +79,6 @@ export function readCluster(text: string): OwnCluster {
         ? "is of a cluster without Cluster API: run headroom-cluster.sh on the management cluster"
         : "has no counts of objects: run headroom-cluster.sh as a user who may read the metrics or the objects of Cluster API"
     );
-  const used = of("node-use").map(([cpu, memory]) => ({cores: quantity(cpu), memoryGiB: quantity(memory) / GIB}));
   const etcd = least(of("etcd").map(flagsIn), (flags) => quotaOf({etcd: flags}));
   return {
     kubernetes: of("kubernetes")[0]?.[0],
@@ -95,9 +92,6 @@ export function readCluster(text: string): OwnCluster {
     etcd,
     platform: platformOf(of("group").flat()),
     hasClasses: Boolean(objects.get(`clusterclasses.${CORE}`)),
-    used: used.length
-      ? {cores: sum(used, (node) => node.cores), memoryGiB: sum(used, (node) => node.memoryGiB)}
-      : undefined,
     unread: of("unread").flat(),
     answers: answersOf({objects, of, etcd})
   };
@@ -274,7 +268,7 @@ export function scenarioOf(own: OwnCluster, queries: readonly Query[], catalog: 
   const modelled = largestManaged(plan(found, catalog));
   const measured = measurableFigures.flatMap((key): [string, number][] => {
     const value = values.find(({query}) => query.figure === key)?.value;
-    return value && modelled ? [[key, Number((value / modelled[key].likely).toPrecision(3))]] : [];
+    return value && modelled ? [[key, Number((value / modelled[key].likely).toPrecision(5))]] : [];
   });
   return measured.length ? {...found, measured: Object.fromEntries(measured)} : found;
 }

@@ -6,7 +6,7 @@ import {type Against, measuredBy} from "./compare.js";
 import {checkFio, type FioResult, readFio} from "./fio.js";
 import {countObjects, type ListedObjects, readObjectLists} from "./objects.js";
 import {type Answers, readPrometheus} from "./prometheus.js";
-import {type Results, readingsOf} from "./verdict.js";
+import type {Results} from "./verdict.js";
 
 /** What was measured of a real management cluster; undefined is what nobody measured. */
 export interface Measurements {
@@ -20,10 +20,11 @@ export interface Measurements {
 export function resultsOf({own, fio, answers, lists}: Measurements, plan: Plan, against: Against): Results {
   const all = own || answers ? [...(own ? [own.answers] : []), ...(answers ?? [])] : undefined;
   const list = lists && countObjects(lists);
+  const read = {cluster: own !== undefined, fio: fio?.length ?? 0, prometheus: answers?.length ?? 0};
   return {
     fio: fio && checkFio(fio, plan, against),
     measured: measuredBy({answers: all, list}, plan, against),
-    read: readingsOf({own, fio, answers, list})
+    read: {...read, objects: list?.lists ?? 0, repeatedObjects: list?.repeated ?? 0}
   };
 }
 

@@ -9,7 +9,6 @@ import {formatShort} from "../text/format.js";
 import type {MeasuredAgainst} from "./compare.js";
 import type {CheckedFio} from "./fio.js";
 import {type CheckedValue, failedChecks, type MeasuredValue, measured} from "./limits.js";
-import type {ObjectList} from "./objects.js";
 import type {VerifyTexts} from "./tables.js";
 
 export interface Results {
@@ -18,7 +17,7 @@ export interface Results {
   readonly read?: Readings | undefined;
 }
 
-export interface Readings {
+interface Readings {
   /** Whether there is a file of headroom-cluster.sh. */
   readonly cluster: boolean;
   readonly fio: number;
@@ -26,23 +25,6 @@ export interface Readings {
   readonly objects: number;
   /** Objects that were listed more than once, and count once. */
   readonly repeatedObjects: number;
-}
-
-interface Evidence {
-  readonly own?: unknown;
-  readonly fio?: readonly unknown[] | undefined;
-  readonly answers?: readonly unknown[] | undefined;
-  readonly list?: Pick<ObjectList, "lists" | "repeated"> | undefined;
-}
-
-export function readingsOf({own, fio = [], answers = [], list}: Evidence): Readings {
-  return {
-    cluster: own !== undefined,
-    fio: fio.length,
-    prometheus: answers.length,
-    objects: list?.lists ?? 0,
-    repeatedObjects: list?.repeated ?? 0
-  };
 }
 
 /** What was read, in a sentence; "" where nothing was. */

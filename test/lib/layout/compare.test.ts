@@ -20,10 +20,8 @@ test("groupEqualFailures(rows) puts equal regions together, and leaves none out"
   );
   const alike = groupEqualFailures(rows);
   expect(alike.map(({name}) => name)).toContain("b, c and d");
-  expect(alike.find(({name}) => name === "b, c and d")?.message).toMatch(
-    /^If one of them fails, 500 workload clusters go down/
-  );
-  expect(alike.find(({name}) => name === "b, c and d")?.message).not.toMatch(/\bb\b/);
+  expect(alike.find(({name}) => name === "b, c and d")?.first.stops).toEqual(["500 clusters go down."]);
+  expect(alike.map(({name}) => name)).toContain("a"); // with the fleet controller
 });
 
 const inputs: ScenarioInput[] = [
