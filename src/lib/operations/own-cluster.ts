@@ -1,3 +1,4 @@
+import {sort} from "d3-array";
 import {configRule} from "../catalog/flags.js";
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
 import {compareVersions, minorOf} from "../catalog/versions.js";
@@ -7,15 +8,15 @@ import type {ConfigContext} from "../config/context.js";
 import {type TunedManager, tunedManagers} from "../config/controllers/settings.js";
 import {defaultOf} from "../config/flags.js";
 import {supportOf, versionsFor} from "../config/versions.js";
+import type {RoomRow} from "../growth/room.js";
 import {rowById} from "../model/rows.js";
 import {say} from "../model/say.js";
 import {lacks} from "../plan/capacity.js";
 import {type Plan, plan as planOf} from "../plan/plan.js";
 import {capiVersions} from "../scenario/fields.js";
-import {limitRowOf} from "../sizing/context.js";
 import {componentOf} from "../sizing/controllers.js";
 import {type Limit, limitUsed} from "../sizing/limits.js";
-import {ownNodesOf} from "../sizing/own-nodes.js";
+import {type OwnNodes, ownNodesOf} from "../sizing/own-nodes.js";
 import {PLATFORMS} from "../sizing/platform.js";
 import {nodeFigures, type OwnCluster, type OwnManager} from "../verify/cluster.js";
 import type {VerifyTexts} from "../verify/tables.js";
@@ -41,20 +42,20 @@ const nodeMend = ({needed, what, why}: ReturnType<typeof nodeChanges>[number]): 
   command: ""
 });
 
-/** Limits that are tight as measured, and that neither nodes, flags nor a quota mend: the fullest of each kind. */
-function limitMends(limits: readonly Limit[], catalog: Catalog, texts: Tables): Mend[] {
-  const tight = limits.filter(
-    ({id, status}) => status !== "ok" && id !== "etcd-db" && lacks.every(({limit}) => limit !== id)
-  );
-  return ["clusters", "nothing"].flatMap((mend) => {
-    const limit = tight.find(({id}) => limitRowOf(id, catalog).mend === mend);
-    if (!limit) return [];
-    return {
-      problem: say(texts, `mend/limit/${mend}`, {use: limitUsed(limit)}),
-      setting: limit.id,
-      value: "lower",
-      command: ""
-    };
+/** Of the limits that neither nodes, flags nor a quota mend: one that is tight as measured, or that the plan's fleet is beyond. */
+function limitMends(limits: readonly Limit[], beyond: RoomRow | undefined, catalog: Catalog, texts: Tables): Mend[] {
+  const isOpen = (id: string) => id !== "etcd-db" && lacks.every(({limit}) => limit !== id);
+  const uses = [
+    ...limits
+      .filter(({id, status}) => status !== "ok" && isOpen(id))
+      .map((limit) => ({id: limit.id, use: limitUsed(limit)})),
+    ...(beyond ? [{id: beyond.id, use: say(texts, "mend/beyond", {name: beyond.name, clusters: beyond.clusters})}] : [])
+  ];
+  const mendOf = (id: string) =>
+    id === "series" ? id : (catalog.limits.find((row) => row.id === id)?.mend ?? "clusters");
+  return ["clusters", "series"].flatMap((mend) => {
+    const {id, use} = uses.find((one) => mendOf(one.id) === mend) ?? {};
+    return id ? {problem: say(texts, `mend-limit/${mend}`, {use}), setting: id, value: "lower", command: ""} : [];
   });
 }
 
@@ -229,12 +230,15 @@ export function judgeCluster(
   const verdict = onIts
     ? nodesVerdict(onIts, catalog)
     : {enough: null, clusters: null, sentence: quotaWords(plan, catalog) + say(catalog, "nodes/unread"), room: []};
+  const place = ({needed: {role}}: {needed: OwnNodes}) =>
+    verdict.room.findIndex(({id}) => id === `machines/${role === "worker" ? "platform" : role}`);
+  const beyond = verdict.room.find(({id, used, capacity}) => used > capacity && !/^machines|^etcd-db/.test(id));
   const context = contextOf(own, plan, catalog, tables);
   const mends = [
     ...etcdMends(own, plan, tables),
     ...runningManagers(own.managers, context).flatMap((running) => leaderMends(running, context, tables)),
-    ...(onIts ? nodeChanges(onIts, limits, catalog).map(nodeMend) : []),
-    ...limitMends(limits, catalog, tables),
+    ...sort(onIts ? nodeChanges(onIts, limits, catalog) : [], place).map(nodeMend),
+    ...limitMends(limits, beyond, catalog, tables),
     ...versionMends(own, context, tables, today)
   ];
   return {...verdict, mends};

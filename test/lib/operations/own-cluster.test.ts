@@ -103,3 +103,16 @@ test("judgeCluster(own, plan, limits) has a step for custom resources of others 
   expect(mends.map(({problem}) => problem)).toContainEqual(expect.stringMatching(/^Plan another management cluster/));
   expect(judged().mends.map(({problem}) => problem)).not.toContainEqual(expect.stringMatching(/^Plan another/));
 });
+
+test("judgeCluster(own, plan) mends first the nodes that are short first, and knows where nodes do not help", () => {
+  const own = readCluster(written(lines));
+  const scenario = {...scenarioOf(own, verify().queries, catalog), clusters: 900, machines: 18_000};
+  const {mends, room} = judgeCluster(own, plan(scenario, catalog), catalog, tables, "2026-12-22");
+  const short = room.filter(({id}) => id.startsWith("machines/")).map(({name}) => /workers/.test(name));
+  expect(mends.filter(({command}) => !command).map(({setting}) => setting)).toEqual([
+    ...short.map((isWorker) => (isWorker ? "worker" : "control-plane")),
+    "objects-per-type"
+  ]);
+  // 80 % of the 12,020 Machines that were tested, at 20 in each cluster
+  expect(mends.find(({setting}) => setting === "objects-per-type")?.problem).toContain("room for 480 clusters");
+});
