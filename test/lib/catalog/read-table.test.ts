@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
 import {readData} from "../../../src/data/read-data.js";
-import {readTable} from "../../../src/lib/catalog/read-table.js";
+import {quotedRow, readTable} from "../../../src/lib/catalog/read-table.js";
 import {billRow, correctionRow, ruleRow, tierRow} from "../../../src/lib/catalog/schemas.js";
 
 const tiers = readData("guide/tiers.csv");
@@ -66,4 +66,12 @@ test("readTable(yaml) names file, line and key", () => {
   expect(() => readTable("corrections.yaml", "a: 1", correctionRow)).toThrowErrorMatchingInlineSnapshot(
     `[Error: corrections.yaml: must be a list of entries]`
   );
+});
+
+test("quotedRow takes any columns as numbers, texts or nothing, and asks where a row comes from", () => {
+  const text = "id,cores,note,more,source,section,kind\na,1.5,fast,,S001,Tables,guide";
+  expect(JSON.stringify(readTable("any.csv", text, quotedRow))).toBe(
+    '[{"id":"a","cores":1.5,"note":"fast","more":null,"source":"S001","section":"Tables","kind":"guide"}]'
+  );
+  expect(() => readTable("any.csv", text.replace("S001", ""), quotedRow)).toThrow("any.csv row 2, column source");
 });
