@@ -101,10 +101,10 @@ function roomPlot(
     const ends = new Set([alike[0], alike.at(-1)].map((step) => steps.indexOf(step as Action) + 1));
     return {date: alike[0]?.date ?? "", text: [...ends].join("–")};
   });
-  const lane = {y: bottom, dy: 16};
+  const lane = {y: bottom, dy: 20};
   return {
     ...{width, height: width < 500 ? 320 : 380, ...margins},
-    x: {type: "utc", domain: [x(first), x(last)], label: null, ticks: width / 110, tickSize: 0, tickPadding: 34},
+    x: {type: "utc", domain: [x(first), x(last)], label: null, ticks: width / 110, tickSize: 0, tickPadding: 36},
     y: {
       domain: [bottom, top],
       grid: true,

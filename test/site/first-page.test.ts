@@ -1,0 +1,50 @@
+import {expect, test} from "vitest";
+import {headlineOf, visit} from "./browser.js";
+import {settled} from "./settled.js";
+
+const plain = (text: string | null) => (text ?? "").replace(/\s+/g, " ");
+const usd = (text: string | null) => Number(text?.replaceAll(",", ""));
+
+test("sentence, picture, steps and table have one room, one day and one reason", async () => {
+  const {page, problems} = await visit("?to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256&v=5");
+  await settled(page);
+  const textOf = async (selector: string) => plain(await page.locator(selector).first().textContent());
+  const [, day] = /you need 1 more host in (\w+ \d+)\.$/.exec(plain(await headlineOf(page))) ?? [];
+  const [, room] = /There is room for (\d+) clusters, then memory runs out/.exec(await textOf(".lead")) ?? [];
+  expect([day, room]).toEqual([expect.any(String), expect.any(String)]);
+  expect(await textOf("#steps desc")).toContain(`The room for ${room} ends in ${day}: memory runs out.`);
+  expect(await textOf("#steps svg")).toMatch(new RegExp(`[Rr]oom for ${room}(?! ends)`));
+  expect(await textOf(".do li:has-text('1 more host')")).toContain(
+    `Memory runs out in ${day}, beyond ${room} clusters`
+  );
+  expect(await textOf(".runs-out tbody tr")).toMatch(
+    new RegExp(`^Memory of your hosts.* of 256 GiB.*${room} clusters runs out in ${day}`)
+  );
+  expect(problems).toEqual([]);
+});
+
+test("the tiers add up to what is paid at the start and each month, and the chosen layout has the total", async () => {
+  const {page} = await visit("?clusters=900&provider=metal3&centraliseMetrics=true&v=5");
+  await page.locator(".layouts").waitFor();
+  const [atStart, eachMonth, total] = (await page.locator(".money b").allTextContents()).map(usd);
+  const sumOf = async (column: string) =>
+    (await page.locator(`#bill ~ * tbody [data-label="${column}"]`).allTextContents()).reduce(
+      (sum, cell) => sum + usd(cell),
+      0
+    );
+  expect([await sumOf("USD at the start"), await sumOf("USD a month")]).toEqual([atStart, eachMonth]);
+  expect(atStart).toBeGreaterThan(0);
+  expect(usd(await page.locator(".layouts tr:has-text('USD in all') .chosen").textContent())).toBe(total);
+});
+
+test("a fleet that needs no plan has it folded away, until the fleet is larger", async () => {
+  const {page, problems} = await visit("?clusters=8&provider=vsphere&v=5");
+  expect(plain(await headlineOf(page))).toMatch(/^You need no plan for 8 clusters/);
+  await page.getByText("Create 3 virtual machines").waitFor();
+  expect(await page.locator("#bill").isVisible()).toBe(false);
+  await page.getByRole("textbox", {name: "Workload clusters"}).fill("80");
+  await page.keyboard.press("Enter");
+  await page.locator("#bill").waitFor();
+  await page.getByText("Create 3 virtual machines").waitFor({state: "detached"});
+  expect(problems).toEqual([]);
+});
