@@ -381,6 +381,21 @@
           kind: Issuer
           fieldSpecs: [{group: cert-manager.io, kind: Certificate, path: spec/issuerRef/name}]
 
+# Source: cluster-api-addon-provider-helm v0.6.4, api/v1alpha1/helmchartproxy_types.go.
+- id: chart-proxy
+  objects:
+    - apiVersion: addons.cluster.x-k8s.io/v1alpha1
+      kind: HelmChartProxy
+      metadata: {name: ((release))}
+      spec:
+        clusterSelector: {matchLabels: ((labels))}
+        repoURL: ((repo))
+        chartName: ((chart))
+        version: ${((versionVariable))}
+        releaseName: ((release))
+        namespace: ((namespace))
+        valuesTemplate: ((values))
+
 # Values of the charts that bring add-ons to workload clusters, by the row of data/flags/addons.csv. {{ }} is filled in for each
 # cluster by the add-on provider.
 - id: values/cni

@@ -323,6 +323,7 @@
     # Its add-ons are charts of clusters/addons.yaml, where the cloud controller manager tolerates more.
     leftOut: [{kind: ClusterResourceSet}, {kind: ConfigMap}]
   note: "clusterawsadm makes the instance profiles. AWS_IMAGE_ACCOUNT is the account that has an image of your own for each Kubernetes version, as image-builder makes and names them (capa-ami-*): CAPA's public ones are for tests, and are deleted when their version is old."
+  isRouted: true # its security groups let BGP and IP in IP pass, and no VXLAN
   needs:
     - An image of your own for the Kubernetes version, as https://image-builder.sigs.k8s.io makes and names it (`capa-ami-*`). CAPA's public ones are for tests, and are deleted when their version is old.
   later:

@@ -49,9 +49,22 @@
 
 - {id: etcd-metrics, component: etcd, name: --listen-metrics-urls, value: "http://0.0.0.0:((port))", why: "kubeadm writes 127.0.0.1, where Prometheus cannot read metrics; this address serves nothing else", source: kubernetes}
 - {id: controller-manager-address, component: kube-controller-manager, name: --bind-address, value: 0.0.0.0, why: &opened "kubeadm writes 127.0.0.1, where Prometheus cannot read metrics; they ask for a token", source: kubernetes}
-- {id: scheduler-address, component: kube-scheduler, name: --bind-address, value: 0.0.0.0, why: *opened , source: kubernetes}
+- {id: scheduler-address, when: isFlag, component: kube-scheduler, name: --bind-address, value: 0.0.0.0, why: *opened , source: kubernetes}
 
 - {id: external-endpoints, component: kubeadm, name: etcd.external.endpoints, value: ((endpoints)), why: As many members as the plan has; put your addresses in, source: kubernetes}
 - {id: external-authority, component: kubeadm, name: etcd.external.caFile, value: /etc/kubernetes/pki/etcd/ca.crt, why: Where kubeadm keeps it, source: kubernetes}
 - {id: external-certificate, component: kubeadm, name: etcd.external.certFile, value: /etc/kubernetes/pki/apiserver-etcd-client.crt, why: Where kubeadm keeps it, source: kubernetes}
 - {id: external-key, component: kubeadm, name: etcd.external.keyFile, value: /etc/kubernetes/pki/apiserver-etcd-client.key, why: Where kubeadm keeps it, source: kubernetes}
+
+# The configuration of the scheduler: the guide's values for a large cluster, and else the defaults.
+- {id: scheduler-qps, when: isLarge, component: kube-scheduler, name: clientConnection.qps, value: ((qps)), why: &of-guide "The guide's value from ((from)) nodes on; as a flag it is deprecated and ignored beside --config", source: S001}
+- {id: scheduler-burst, when: isLarge, component: kube-scheduler, name: clientConnection.burst, value: ((burst)), why: *of-guide, source: S001}
+- {id: scheduler-scoring, when: isLarge, component: kube-scheduler, name: percentageOfNodesToScore, value: ((percentage)), why: "The guide's value; 0 would let the scheduler choose between 5 and 50 % by the number of nodes", source: S001}
+- {id: scheduler-qps-default, when: isSmall, component: kube-scheduler, name: clientConnection.qps, value: 50, why: &untuned "The default: the guide tunes the scheduler from ((from)) nodes on, and this cluster has ((nodes))", source: kube-scheduler}
+- {id: scheduler-burst-default, when: isSmall, component: kube-scheduler, name: clientConnection.burst, value: 100, why: *untuned, source: kube-scheduler}
+- {id: scheduler-scoring-default, when: isSmall, component: kube-scheduler, name: percentageOfNodesToScore, value: 0, why: "The default: with ((nodes)) nodes ((if chooses: the scheduler chooses well itself))((if !chooses: it has no effect, since 100 are always scored))", source: kube-scheduler}
+
+# Arguments of the cloud controller manager of AWS, as in CAPA's own DaemonSet.
+- {id: aws-ccm-log, component: aws-ccm, name: --v, value: 2, why: As in CAPA's template, source: capa}
+- {id: aws-ccm-provider, component: aws-ccm, name: --cloud-provider, value: aws, why: The provider of the clusters, source: capa}
+- {id: aws-ccm-routes, component: aws-ccm, name: --configure-cloud-routes, value: false, why: The network plugin carries the packets of pods, source: capa}

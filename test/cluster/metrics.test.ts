@@ -6,12 +6,12 @@ import {expect, inject, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {buildProgram} from "../../scripts/laboratory/go-programs.js";
 import {freePort, inWorkspace, startServer, type Workspace} from "../../scripts/laboratory/processes.js";
-import {thanosFiles} from "../../src/lib/config/monitoring/thanos.js";
+import {thanosTree} from "../../src/lib/config/monitoring/thanos.js";
 import {fleetContextFor} from "../fleet-context.js";
 import {authority, labelsFound, startMetrics} from "../workload-metrics.js";
 
 const context = fleetContextFor({clusters: 60, provider: "vsphere", centraliseMetrics: true});
-const files = new Map(thanosFiles(context).map(({path, text}) => [path, text]));
+const files = new Map(thanosTree(context).map(({path, text}) => [path, text]));
 const documentsOf = (text = "") => parseAllDocuments(text).map((document) => document.toJS());
 const documents = (path: string) => documentsOf(files.get(path));
 const argumentsOf = (part: "query" | "store"): string[] =>
@@ -46,7 +46,7 @@ function makeBucket(folder: string): string {
 }
 
 test.skipIf(inject("leftOut"))(
-  "thanosFiles(plan): a sample of a workload cluster is found in a real Thanos Query, by the certificates of the fleet",
+  "thanosTree(plan): a sample of a workload cluster is found in a real Thanos Query, by the certificates of the fleet",
   async ({skip}) => {
     await inWorkspace(10, async (workspace) => {
       const url = await startAll(await thanosIn(workspace, skip), workspace);
@@ -97,9 +97,9 @@ async function startAll(start: StartThanos, workspace: Workspace): Promise<strin
 }
 
 test.skipIf(inject("leftOut"))(
-  "thanosFiles(more series than a store holds): each block lies in two of the stores, so that one may be lost",
+  "thanosTree(more series than a store holds): each block lies in two of the stores, so that one may be lost",
   async ({skip}) => {
-    const all = thanosFiles(
+    const all = thanosTree(
       fleetContextFor({clusters: 100, machines: 2_500, centraliseMetrics: true, metricsFilter: "all"})
     );
     const [set, , {data: shares}] = documentsOf(all.find(({path}) => path === "thanos/store.yaml")?.text);

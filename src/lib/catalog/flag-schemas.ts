@@ -276,6 +276,7 @@ export const providerTemplateRow = z.strictObject({
   beforeCluster: text.optional(),
   /** Of the network plugin, where the one that it finds by itself is too large. */
   mtu: z.number().optional(),
+  isRouted: z.boolean().optional(),
   manager: managerCredentials.optional()
 });
 

@@ -2,17 +2,13 @@ import {max, sum} from "d3-array";
 import {type ClusterSize, MANAGEMENT_SIZE} from "./clusters/sizes.js";
 import {infrastructureOf, upstreamFiles, upstreamOf} from "./clusters/templates.js";
 import type {ConfigFile} from "./config-file.js";
-import {type FleetContext, hasStackedEtcd, installerOf, sitesOf} from "./context.js";
+import {type FleetContext, hasStackedEtcd, installerOf, managementLines, sitesOf} from "./context.js";
 import {extraArguments, stackedSettings} from "./control-plane.js";
 import {hasTemplates} from "./providers.js";
 import {clusterApi} from "./versions.js";
 import {namesIn, objectsOf, scriptFile} from "./yaml.js";
 
-/** The lines of the bill with the machines of the largest management cluster. */
-export const managementLines = ({plan}: FleetContext) =>
-  plan.bill.filter((line) => line.managementCluster === plan.ladder.largestManagementCluster && line.nodes.plan > 0);
-
-/** Those machines as a control plane and one group of workers, each of the size of its largest. */
+/** The machines of the largest management cluster as a control plane and one group of workers, each of the size of its largest. */
 export function managementMachines(context: FleetContext) {
   const all = managementLines(context);
   const control = all.filter(({role}) => role === "control-plane");

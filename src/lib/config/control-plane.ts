@@ -9,6 +9,7 @@ import {
   type ConfigContext,
   ETCD_METRICS_PORT,
   hasStackedEtcd,
+  managementLines,
   managerNamespace,
   memberHosts,
   nameSuffix,
@@ -136,7 +137,7 @@ export function stackedSettings(context: ConfigContext): ConfigValue[] {
 /** kubeadm has what serves metrics listen on 127.0.0.1, so that the address counts though it is the default. */
 function programSettings(context: ConfigContext): ConfigValue[] {
   const opened = (["kube-controller-manager", "kube-scheduler"] as const).flatMap((program) =>
-    settingsOf(program, context)
+    settingsOf(program, context, {isFlag: true, isLarge: false, isSmall: false})
   );
   return [...apiServerSettings(context), ...opened.map((value) => ({...value, isDefault: false}))];
 }
@@ -178,55 +179,23 @@ export function kubeadmPatches(context: ConfigContext): ConfigFile[] {
 }
 
 /** For a cluster of so many nodes: below a thousand every default stands. */
-export function schedulerFile(context: ConfigContext, nodes = managementNodes(context)): ConfigFile {
-  const values = [...clientSettings(nodes, context), scoring(nodes, context)];
-  const [qps, burst, percentage] = values.map(({value, isDefault}) => (isDefault ? undefined : value));
-  const api = newestApiVersion(context.tables, "kube-scheduler", context.versions.kubernetes);
-  const places = {api, nodes, qps, burst, percentage, needless: percentage === undefined};
-  return manifestFile("scheduler/kube-scheduler-config.yaml", context, {places, values});
-}
-
-function managementNodes({plan}: ConfigContext): number {
-  const {largestManagementCluster: id} = plan.ladder;
-  return plan.bill
-    .filter(({managementCluster}) => managementCluster === id)
-    .reduce((sum, {nodes}) => sum + nodes.plan, 0);
-}
-
-function clientSettings(nodes: number, context: ConfigContext): ConfigValue[] {
+export function schedulerFile(
+  context: ConfigContext,
+  nodes = sum(managementLines(context), (line) => line.nodes.plan)
+) {
   const from = configRule(context, "scheduler-large-cluster");
-  const isLarge = nodes >= from;
-  const make = (name: string, metric: string, given: number) =>
-    setting(context, {
-      component: "kube-scheduler",
-      name,
-      value: isLarge ? guideValue(metric, context) : given,
-      why: isLarge
-        ? `The guide's value from ${from} nodes on; as a flag it is deprecated and ignored beside --config`
-        : `The default: the guide tunes the scheduler from ${from} nodes on, and this cluster has ${nodes}`,
-      source: isLarge ? "S001" : "kube-scheduler"
-    });
-  return [make("clientConnection.qps", "kube-api-qps", 50), make("clientConnection.burst", "kube-api-burst", 100)];
-}
-
-function scoring(nodes: number, context: ConfigContext): ConfigValue {
-  const isLarge = nodes >= configRule(context, "scheduler-large-cluster");
-  const why = isLarge
-    ? "The guide's value; 0 would let the scheduler choose between 5 and 50 % by the number of nodes"
-    : `The default: with ${nodes} nodes ${nodes > 100 ? "the scheduler chooses well itself" : "it has no effect, since 100 are always scored"}`;
-  return setting(context, {
-    component: "kube-scheduler",
-    name: "percentageOfNodesToScore",
-    value: isLarge ? guideValue("percentageOfNodesToScore", context) : 0,
-    why,
-    source: isLarge ? "S001" : "kube-scheduler"
+  const ofGuide = ["kube-api-qps", "kube-api-burst", "percentageOfNodesToScore"].map((metric) => {
+    const row = context.catalog.settings.find((one) => one.component === "kube-scheduler" && one.metric === metric);
+    if (!row) throw new Error(`guide/settings.csv: no ${metric} of kube-scheduler`);
+    return row.value;
   });
-}
-
-function guideValue(metric: string, {catalog}: ConfigContext): number {
-  const row = catalog.settings.find((one) => one.component === "kube-scheduler" && one.metric === metric);
-  if (!row) throw new Error(`guide/settings.csv: no ${metric} of kube-scheduler`);
-  return row.value;
+  const named = ([qps, burst, percentage]: readonly unknown[]) => ({qps, burst, percentage});
+  const size = {from, nodes, isLarge: nodes >= from, isSmall: nodes < from, chooses: nodes > 100};
+  const values = settingsOf("kube-scheduler", context, {...size, ...named(ofGuide), isFlag: false});
+  const set = named(values.map(({value, isDefault}) => (isDefault ? undefined : value)));
+  const api = newestApiVersion(context.tables, "kube-scheduler", context.versions.kubernetes);
+  const places = {...set, api, nodes, needless: set.percentage === undefined};
+  return manifestFile("scheduler/kube-scheduler-config.yaml", context, {places, values});
 }
 
 export function apfFile(context: ConfigContext): ConfigFile {

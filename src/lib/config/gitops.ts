@@ -9,7 +9,7 @@ import {
   type Site,
   sitesOf
 } from "./context.js";
-import {kustomizationText, manifestFile, objectsOf, toYaml} from "./yaml.js";
+import {kustomization, manifestFile, objectsOf, toYaml} from "./yaml.js";
 
 /** Without the tree Argo CD runs in a management cluster, and a single one is its own, which it calls so. */
 function argoFiles(context: FleetContext, hasTree: boolean): ConfigFile[] {
@@ -29,35 +29,29 @@ export function gitopsFiles(context: FleetContext, isInRepository: boolean): Con
   const shared = ["../priority", "../monitoring", ...(isInRepository ? ["../object-store"] : [])];
   return [
     ...argoFiles(context, true),
-    kustomization("priority", ["cluster-api.yaml"], "Priority of Cluster API in the API server."),
-    kustomization("policies", shared, "What every management cluster gets."),
+    kustomization("priority", {resources: ["cluster-api.yaml"]}, "Priority of Cluster API in the API server."),
+    kustomization("policies", {resources: shared}, "What every management cluster gets."),
     ...sitesOf(context.plan).flatMap((site) => siteFiles(site, context))
   ];
 }
 
+const SIDECARS = "thanos-sidecar.yaml";
+
 function siteFiles(site: Site, context: FleetContext): ConfigFile[] {
-  const metrics = [
-    "prometheus.yaml",
-    ...(hasOwnEtcd(context) ? [ETCD_METRICS] : []),
-    ...(usesThanos(context.plan) ? ["thanos-sidecar.yaml"] : [])
-  ];
+  const beside = [...(hasOwnEtcd(context) ? [ETCD_METRICS] : []), ...(usesThanos(context.plan) ? [SIDECARS] : [])];
+  const resources = ["../../../policies", "prometheus.yaml", ...beside, "clusters"];
   const labels = {"cluster-region": site.regionSlug, [CLUSTER_LABEL.replace("_", "-")]: site.id};
   const namespaces = clusterNamespaces(context).map((name) => ({name, labels}));
   const ofClusters = `Workload clusters of ${site.id}: add their files here, but no Secret with credentials.`;
   return [
-    kustomization(site.path, ["../../../policies", ...metrics, "clusters"], `Management cluster ${site.id}.`),
-    kustomization(`${site.path}/clusters`, ["namespaces.yaml"], ofClusters),
+    kustomization(site.path, {resources}, `Management cluster ${site.id}.`),
+    kustomization(`${site.path}/clusters`, {resources: ["namespaces.yaml"]}, ofClusters),
     configFile({
       path: `${site.path}/clusters/namespaces.yaml`,
       text: toYaml(...objectsOf(context.tables, "namespaces", {namespaces})),
       about: `Namespaces for the clusters of ${site.id}.`
     })
   ];
-}
-
-function kustomization(folder: string, resources: readonly string[], about: string): ConfigFile {
-  const text = kustomizationText({resources});
-  return configFile({path: `${folder}/kustomization.yaml`, text, about});
 }
 
 /** What has Argo CD or Flux apply management/ and the folder of each management cluster. */

@@ -3,12 +3,20 @@ import {withInfeasibleText} from "../plan/headline.js";
 import {machineProviders} from "../sizing/limit-use.js";
 import {platformIdOf} from "../sizing/platform.js";
 import {escapeMarkdown, formatCount, formatList} from "../text/format.js";
-import {managementLines, managementSize} from "./bootstrap.js";
+import {managementSize} from "./bootstrap.js";
 import {addonsOf} from "./clusters/addons.js";
 import {clusterSizes, workersOf} from "./clusters/sizes.js";
 import {infrastructureOf, sizesOfOurs} from "./clusters/templates.js";
 import {type ConfigFile, configFile} from "./config-file.js";
-import {type FleetContext, hasOwnEtcd, installerOf, memberHosts, platformSetupOf, sitesOf} from "./context.js";
+import {
+  type FleetContext,
+  hasOwnEtcd,
+  installerOf,
+  managementLines,
+  memberHosts,
+  platformSetupOf,
+  sitesOf
+} from "./context.js";
 import {managerCredentials, releaseOf} from "./controllers/installed.js";
 import {configNotices} from "./notices.js";
 import {parts} from "./parts.js";

@@ -48,8 +48,9 @@ function filled(text: string, placeholders: Placeholders): string {
   return Object.entries(placeholders).reduce((so, [name, value]) => so.replaceAll(name, value), text);
 }
 
-export function kustomizationText(fields: {readonly resources: readonly string[]; readonly [field: string]: unknown}) {
-  return toYaml({apiVersion: "kustomize.config.k8s.io/v1beta1", kind: "Kustomization", ...fields});
+export function kustomization(folder: string, fields: object, about: string, values: ConfigValue[] = []): ConfigFile {
+  const text = toYaml({apiVersion: "kustomize.config.k8s.io/v1beta1", kind: "Kustomization", ...fields});
+  return configFile({path: `${folder}/kustomization.yaml`, text, about, values});
 }
 
 type ManifestName = (typeof manifestNames)[number];

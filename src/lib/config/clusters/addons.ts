@@ -1,9 +1,9 @@
 import type {Addon} from "../../catalog/flag-schemas.js";
 import {type ConfigFile, configFile} from "../config-file.js";
-import {type ConfigContext, variable} from "../context.js";
-import {argumentOf, setting} from "../flags.js";
+import type {ConfigContext} from "../context.js";
+import {argumentOf} from "../flags.js";
 import {hasTemplates} from "../providers.js";
-import {objectsOf, templateYaml} from "../yaml.js";
+import {objectsOf, type Places, settingsOf, templateYaml} from "../yaml.js";
 
 const PATH = "clusters/addons.yaml";
 
@@ -32,12 +32,12 @@ export function addonLines(addons: readonly Addon[]): string[] {
 export function addonFiles(context: ConfigContext): ConfigFile[] {
   const charts = addonsOf(context).filter(({by}) => by === "HelmChartProxy");
   if (!charts.length || !hasTemplates(context)) return [];
-  const files = charts.map((row) => ({row, ...addonValues(row, context)}));
+  const files = charts.map((row) => chartProxies(row, context));
   const where = context.plan.management.shards > 1 ? "the namespace of each shard" : "the namespace of the clusters";
   return [
     configFile({
       path: PATH,
-      text: templateYaml(files.flatMap(({row, text}) => [...definitions(row), chartProxy(row, text)])),
+      text: templateYaml(files.flatMap(({objects}) => objects)),
       about: `Charts for the clusters of the templates, selected by their labels: ${charts.map(({name}) => name).join(", ")}. Cluster API Add-on Provider Helm installs them: clusterctl init --addon helm, then fill in the versions of the charts with clusterctl generate yaml --from and apply it in ${where}.`,
       values: files.flatMap(({values}) => values)
     })
@@ -45,44 +45,14 @@ export function addonFiles(context: ConfigContext): ConfigFile[] {
 }
 
 /** A chart without its definitions fails until they are there, and is tried again. */
-function definitions(row: Addon): object[] {
-  return row.crdChart ? [chartProxy({...row, chart: row.crdChart, release: `${row.release}-definitions`})] : [];
-}
-
-/** Source: cluster-api-addon-provider-helm v0.6.4, api/v1alpha1/helmchartproxy_types.go. */
-function chartProxy(row: Addon, valuesTemplate?: string): object {
-  const {addon, label, repo, chart, release, namespace, versionVariable} = row;
-  return {
-    apiVersion: "addons.cluster.x-k8s.io/v1alpha1",
-    kind: "HelmChartProxy",
-    metadata: {name: release},
-    spec: {
-      clusterSelector: {matchLabels: {[addon]: label}},
-      repoURL: repo,
-      chartName: chart,
-      version: variable(versionVariable),
-      releaseName: release,
-      namespace,
-      valuesTemplate
-    }
-  };
-}
-
-type AddonValues = Pick<ConfigFile, "text" | "values">;
-
-/** Calico's packets go the way that the provider's network lets through; arguments are those of CAPA's own DaemonSet. */
-function addonValues({id, addon, provider}: Addon, context: ConfigContext): AddonValues {
-  const make = (name: string, value: string | number | boolean, why: string) =>
-    setting(context, {component: "aws-ccm", name, value, why, source: "capa"});
-  const values =
-    id === "aws/ccm"
-      ? [
-          make("--v", 2, "As in CAPA's template"),
-          make("--cloud-provider", "aws", "The provider of the clusters"),
-          make("--configure-cloud-routes", false, "The network plugin carries the packets of pods")
-        ]
-      : [];
-  const mtu = context.tables.providerTemplates.find((row) => row.provider === provider)?.mtu;
-  const places = {isRouted: provider === "aws", mtu, arguments: values.map(argumentOf)};
-  return {text: templateYaml(objectsOf(context.tables, `values/${addon === "cni" ? addon : id}`, places)), values};
+function chartProxies(row: Addon, context: ConfigContext) {
+  const {id, addon, provider, crdChart, release} = row;
+  const {tables} = context;
+  const values = id === "aws/ccm" ? settingsOf("aws-ccm", context) : [];
+  const {mtu, isRouted} = tables.providerTemplates.find((one) => one.provider === provider) ?? {};
+  const places = {isRouted, mtu, arguments: values.map(argumentOf)};
+  const text = templateYaml(objectsOf(tables, `values/${addon === "cni" ? addon : id}`, places));
+  const proxy = (own: Places) => objectsOf(tables, "chart-proxy", {...row, labels: addonLabels([row]), ...own});
+  const definitions = crdChart ? proxy({chart: crdChart, release: `${release}-definitions`, values: undefined}) : [];
+  return {objects: [...definitions, ...proxy({values: text})], values};
 }

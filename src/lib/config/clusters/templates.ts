@@ -8,7 +8,7 @@ import {type ConfigContext, type FleetContext, variable} from "../context.js";
 import {metricsLabel} from "../monitoring/prometheus.js";
 import {makesClusters} from "../providers.js";
 import {clusterApi} from "../versions.js";
-import {filledIn, kustomizationText, objectsOf, type Places, scriptFile, templateYaml, toYaml} from "../yaml.js";
+import {filledIn, kustomization, objectsOf, type Places, scriptFile, templateYaml, toYaml} from "../yaml.js";
 import {addonLabels, addonLines, addonsOf} from "./addons.js";
 import {startupTime} from "./creation.js";
 import {type ClusterSize, templateSizes} from "./sizes.js";
@@ -217,14 +217,11 @@ export function upstreamFiles(context: FleetContext, sizes = templateSizes(conte
       ...upstream.leftOut.map((target) => ({target, patch: patchText({$patch: "delete"})})),
       ...[...plannedChanges(size, makers, context), ...upstream.changes, ...changes].map(patchOf)
     ];
+    const about = `${size.title} by the provider's template, which build.sh puts beside it. Run that again after a change.`;
+    const fields = {resources: ["template.yaml", "health-checks.yaml"], patches};
     return [
       scriptFile("clusters/upstream/build.sh", context, {places}),
-      configFile({
-        path: `${UPSTREAM}/${size.id}/kustomization.yaml`,
-        text: kustomizationText({resources: ["template.yaml", "health-checks.yaml"], patches}),
-        about: `${size.title} by the provider's template, which build.sh puts beside it. Run that again after a change.`,
-        values: [...size.values, ...makers.values]
-      }),
+      kustomization(`${UPSTREAM}/${size.id}`, fields, about, [...size.values, ...makers.values]),
       healthChecks(size, makers)
     ];
   });

@@ -1,7 +1,7 @@
 import {type ConfigFile, type ConfigValue, configFile} from "../config-file.js";
 import {type ConfigContext, managerNamespace, nameSuffix, shardNamespace, shardNumbers} from "../context.js";
 import {argumentOf, changedOf, isKnown, setting} from "../flags.js";
-import {kustomizationText, objectsOf, toYaml} from "../yaml.js";
+import {kustomization, objectsOf, toYaml} from "../yaml.js";
 import {helpers, type Installed, managerCredentials, signsIn} from "./installed.js";
 import {affinityOf, replicasOf, resourceSettings, resourcesOf, type TunedManager} from "./settings.js";
 
@@ -63,11 +63,8 @@ export function patchFiles(managers: readonly TunedManager[], context: ConfigCon
 
 export function allManagers(managers: readonly TunedManager[], context: ConfigContext): ConfigFile {
   const folders = [...managers.map(folderOf), ...helpers(managers, context).map(() => BESIDE)];
-  return configFile({
-    path: "controllers/kustomization.yaml",
-    text: kustomizationText({resources: [...new Set(folders)]}),
-    about: "All managers: kubectl apply -k controllers, after fetch-components.sh."
-  });
+  const about = "All managers: kubectl apply -k controllers, after fetch-components.sh.";
+  return kustomization("controllers", {resources: [...new Set(folders)]}, about);
 }
 
 function patchesOf(manager: TunedManager, context: ConfigContext): ConfigFile[] {
@@ -95,28 +92,19 @@ function folderKustomization(folder: string, all: readonly TunedManager[], conte
     patchesOf(manager, context).map(({path}) => ({path: fileOf(path), target: targetOf(manager)}))
   );
   const secret = signsIn(managers, context) && managerCredentials(context)?.secret.name;
-  return configFile({
-    path: `controllers/${folder}/kustomization.yaml`,
-    text: kustomizationText({
-      resources: managers.map((manager) => fileOf(manifestsOf({manager, name: ""}))),
-      patches: [...tuned, ...(secret ? [deletion("Secret", secret)] : [])]
-    }),
-    about: `Patches ${managers.map(({row}) => row.deployment).join(", ")} in the manifests that fetch-components.sh puts beside it.`
-  });
+  const resources = managers.map((manager) => fileOf(manifestsOf({manager, name: ""})));
+  const patches = [...tuned, ...(secret ? [deletion("Secret", secret)] : [])];
+  const about = `Patches ${managers.map(({row}) => row.deployment).join(", ")} in the manifests that fetch-components.sh puts beside it.`;
+  return kustomization(`controllers/${folder}`, {resources, patches}, about);
 }
 
 /** Kustomize takes no object twice, and a namespace that managers lie in comes with them. */
 function besideKustomization(beside: readonly Installed[], managers: readonly TunedManager[]): ConfigFile {
   const theirs = beside.filter(({namespace}) => managers.some(({row}) => row.namespace === namespace));
   const patches = theirs.map(({namespace}) => deletion("Namespace", namespace));
-  return configFile({
-    path: `controllers/${BESIDE}/kustomization.yaml`,
-    text: kustomizationText({
-      resources: beside.map((one) => fileOf(manifestsOf(one))),
-      patches: patches.length ? patches : undefined
-    }),
-    about: "Providers that the clusters need beside the managers, as fetch-components.sh puts them here."
-  });
+  const resources = beside.map((one) => fileOf(manifestsOf(one)));
+  const about = "Providers that the clusters need beside the managers, as fetch-components.sh puts them here.";
+  return kustomization(`controllers/${BESIDE}`, {resources, patches: patches.length ? patches : undefined}, about);
 }
 
 /**
@@ -203,18 +191,14 @@ function webhookOwner(managers: readonly TunedManager[], context: ConfigContext)
     filter: idle(manager, context),
     resources: ownerResources(manager, context)
   }));
-  return configFile({
-    path: "shards/webhook-owner/kustomization.yaml",
-    text: kustomizationText({
-      resources: ["../../controllers/cluster-api"],
-      patches: owners.flatMap(({manager, filter, resources}) => [
-        argumentsPatch(manager, [filter]),
-        {target: targetOf(manager), patch: mergeOf(manager, resources, context)}
-      ])
-    }),
-    about: "The instance as shipped, with all definitions and webhooks. Its caches hold the objects of every shard.",
-    values: [...owners.map(({filter}) => filter), ...owners.flatMap(({resources}) => resources)]
-  });
+  const patches = owners.flatMap(({manager, filter, resources}) => [
+    argumentsPatch(manager, [filter]),
+    {target: targetOf(manager), patch: mergeOf(manager, resources, context)}
+  ]);
+  const about =
+    "The instance as shipped, with all definitions and webhooks. Its caches hold the objects of every shard.";
+  const values = [...owners.map(({filter}) => filter), ...owners.flatMap(({resources}) => resources)];
+  return kustomization("shards/webhook-owner", {resources: ["../../controllers/cluster-api"], patches}, about, values);
 }
 
 /** The flag by which a manager reconciles nothing. BMO has no watch filter, but its webhooks read no other objects. */

@@ -55,11 +55,10 @@ export const hasNoKeys = ({plan}: Pick<FleetContext, "plan">) =>
 /** A folder that every management cluster gets, as each Prometheus takes its blocks there. */
 function objectStoreSecret(context: FleetContext): ConfigFile {
   const {plan} = context;
-  const own = !hasNoKeys(context);
   const stores = keyless.map((provider) => [provider, provider === plan.scenario.provider]);
   const terabytes = Number(plan.demand.fleet.objectStorageTB.likely.toPrecision(3));
   return manifestFile("object-store/secret.yaml", context, {
-    places: {terabytes, own, keyless: !own, ...Object.fromEntries(stores)}
+    places: {terabytes, own: !hasNoKeys(context), keyless: hasNoKeys(context), ...Object.fromEntries(stores)}
   });
 }
 
