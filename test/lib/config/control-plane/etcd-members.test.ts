@@ -2,9 +2,10 @@ import {spawnSync} from "node:child_process";
 import {chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join, resolve} from "node:path";
 import {expect, test} from "vitest";
-import {parse} from "yaml";
+import {parse, parseAllDocuments} from "yaml";
 import {freePort, inWorkspace, startServer, type Workspace} from "../../../../scripts/laboratory/processes.js";
 import {filesFor} from "../../../../src/lib/config/files.js";
+import {managementObjects} from "../../../../src/lib/config/monitoring/objects.js";
 import {writeFiles} from "../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../fleet-context.js";
 
@@ -118,6 +119,28 @@ test("README.md(etcd of its own): from empty machines to members that API server
     const FOLDER = join(first.folder, "backups");
     expect(onMember("backup/snapshot.sh", {ENDPOINT: first.client, FOLDER, UPLOAD: "true"})).toMatchObject({status: 0});
     expect(readdirSync(FOLDER)).toHaveLength(2);
+
+    // the CronJob of an etcd on the control plane, whose certificates have the same names
+    const job = parseAllDocuments(managementObjects(fleetContextFor({clusters: 8})).text)
+      .map((one) => one.toJS())
+      .find(({kind}) => kind === "CronJob").spec.jobTemplate.spec.template.spec;
+    const here = (text: string) =>
+      text
+        .replace("/etc/kubernetes", join(first.folder, "etc/kubernetes"))
+        .replace("https://127.0.0.1:2379", first.client)
+        .replace("/snapshot/", `${FOLDER}/`);
+    const [{command, env: variables}] = job.initContainers;
+    const ofJob = Object.fromEntries(
+      variables.map(({name, value}: {name: string; value: string}) => [name, here(value)])
+    );
+    const saved = spawnSync("etcdctl", command.slice(1).map(here), {env: {PATH: process.env.PATH, ...ofJob}});
+    expect(saved.status, String(saved.stderr)).toBe(0);
+    const rclone = 'rclone() { [ "$1" = copyto ] && cp "$2" "$3"; }; ';
+    spawnSync("sh", ["-c", rclone + here(job.containers[0].command[2])], {
+      env: {PATH: process.env.PATH, TARGET: config}
+    });
+    const copies = readdirSync(config).filter((name) => /^etcd-\d{8}T\d{6}Z\.db$/.test(name));
+    expect(copies.map((name) => readFileSync(join(config, name)).includes("secured"))).toEqual([true]);
 
     const {stdout, stderr: said} = spawnSync("sh", [resolve("data/scripts/etcd/defragment.sh")], {
       encoding: "utf8",
