@@ -1,4 +1,4 @@
-import {readData} from "../src/data/read-data.js";
+import {listData, readData} from "../src/data/read-data.js";
 import {loadConfigTables} from "../src/lib/catalog/load.js";
 import {ownProvider} from "../src/lib/catalog/vocabulary.js";
 import type {ConfigContext, ConfigVersions} from "../src/lib/config/context.js";
@@ -12,7 +12,7 @@ import {capiVersions, type providers, type ScenarioInput} from "../src/lib/scena
 import {catalog, reference} from "./library.js";
 
 /** The flag catalogue, read once for all tests of a file. */
-export const tables = loadConfigTables(readData, {catalog, reference});
+export const tables = loadConfigTables(readData, listData, {catalog, reference});
 
 const versionsOf = (component: "etcd" | "kubernetes") =>
   tables.configVersions.filter((row) => row.component === component).map(({version}) => version);

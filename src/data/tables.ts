@@ -3,7 +3,7 @@ import type {PriceBookId} from "../lib/catalog/price-books.js";
 import {loadPriceBook} from "../lib/catalog/price-tables.js";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {loadVerify} from "../lib/verify/tables.js";
-import {readData} from "./read-data.js";
+import {listData, readData} from "./read-data.js";
 
 let read: Promise<Library> | undefined;
 
@@ -23,6 +23,6 @@ export const priceBook = (id: PriceBookId) => loadPriceBook(id, readData);
 export const verifyTables = (catalog: Catalog) => loadVerify(readData, catalog);
 
 /** The catalogue of flags. */
-export const configTables = (library: Library) => loadConfigTables(readData, library);
+export const configTables = (library: Library) => loadConfigTables(readData, listData, library);
 
 export const helpTemplate = () => readData("text/help.txt");

@@ -64,6 +64,13 @@ export function configRuleRow({tables}: WithRules, id: string) {
   return row;
 }
 
+/** @throws Error that names a script or manifest that data/ does not have */
+export function fileIn<T>(files: Readonly<Record<string, T>>, path: string): T {
+  const file = files[path];
+  if (file === undefined) throw new Error(`${path}: is no file of data/scripts or data/manifests`);
+  return file;
+}
+
 /** How a rule ends: in a comparison with its bound. */
 export const BOUND = /(>=|<=|==|>|<) ([0-9.]+)$/;
 

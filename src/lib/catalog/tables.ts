@@ -151,7 +151,9 @@ export type LargestInstance = Pick<ShapeRow, "id" | "vcpu" | "memoryGiB" | "sour
   readonly label: string;
 };
 
-type Tables<T extends Record<string, {row: z.ZodType}>> = {readonly [K in keyof T]: readonly z.infer<T[K]["row"]>[]};
+export type Tables<T extends Record<string, {row: z.ZodType}>> = {
+  readonly [K in keyof T]: readonly z.infer<T[K]["row"]>[];
+};
 
 /**
  * What the model computes with; `version` names the state of all files that it is read from. Pages add the price book of
@@ -164,86 +166,6 @@ export type Catalog = Tables<typeof modelTables> & {
 };
 
 export type Reference = Tables<typeof referenceTables>;
-/** Scripts of the configuration, as they stand below data/scripts. */
-export const scriptNames = [
-  "up.sh",
-  "cluster.sh",
-  "up-nkp.sh",
-  "cluster-nkp.sh",
-  "metrics.sh",
-  "backup/README.md",
-  "management.sh",
-  "size.sh",
-  "variables.sh",
-  "readme/README.md",
-  "readme/controllers.md",
-  "backup/snapshot-target.sh",
-  "backup/clusters.sh",
-  "backup/compare-clusters.sh",
-  "backup/hold-managers.sh",
-  "backup/restore.sh",
-  "backup/snapshot.sh",
-  "clusters/label-clusters.sh",
-  "clusters/upstream/build.sh",
-  "controllers/fetch-components.sh",
-  "controllers/install.sh",
-  "controllers/install-shards.sh",
-  "controllers/patch-controllers.sh",
-  "etcd/certificates.sh",
-  "etcd/defragment.sh",
-  "etcd/install-member.sh",
-  "etcd/keep-quota.sh",
-  "etcd/maintain.sh",
-  "etcd/start-member.sh",
-  "scale-test/create-clusters.sh",
-  "thanos/start-sidecar.sh"
-] as const;
-
-/** Files of the configuration that a plan fills in, as they stand below data/manifests. */
-export const manifestNames = [
-  "alerting/routing.yaml",
-  "argo-cd/application-set.yaml",
-  "argo-cd/project.yaml",
-  "backup/encryption.yaml",
-  "backup/etcd-snapshot.yaml",
-  "backup/velero-schedule.yaml",
-  "clusters/metrics-agent-values.yaml",
-  "clusters/metrics-agent.yaml",
-  "kubeadm/external-etcd.yaml",
-  "kubeadm/stacked-etcd.yaml",
-  "flux.yaml",
-  "monitoring/alertmanager.yaml",
-  "monitoring/component-monitors.yaml",
-  "monitoring/dashboard-map.yaml",
-  "monitoring/dashboard.yaml",
-  "monitoring/etcd-metrics.yaml",
-  "monitoring/kube-state-metrics-access.yaml",
-  "monitoring/kube-state-metrics-config.yaml",
-  "monitoring/kube-state-metrics-monitor.yaml",
-  "monitoring/kustomization.yaml",
-  "monitoring/namespace.yaml",
-  "monitoring/open-pod-monitor.yaml",
-  "monitoring/pod-monitor.yaml",
-  "monitoring/prometheus-access.yaml",
-  "monitoring/prometheus-rule.yaml",
-  "monitoring/prometheus.yaml",
-  "monitoring/remote-write.yaml",
-  "monitoring/service-monitor.yaml",
-  "monitoring/stack-values.yaml",
-  "monitoring/thanos-sidecar.yaml",
-  "monitoring/token.yaml",
-  "object-store/kustomization.yaml",
-  "object-store/secret.yaml",
-  "priority/cluster-api.yaml",
-  "scheduler/kube-scheduler-config.yaml",
-  "thanos/certificate.yaml",
-  "thanos/compact.yaml",
-  "thanos/endpoint-list.yaml",
-  "thanos/endpoints.yaml",
-  "thanos/kustomization.yaml",
-  "thanos/query.yaml",
-  "thanos/store.yaml"
-] as const;
 
 export interface Manifest {
   /** The comment on its top: what it is and how it is applied. */
@@ -252,8 +174,9 @@ export interface Manifest {
 }
 
 export type ConfigTables = Tables<typeof configTables> & {
-  readonly scripts: Readonly<Record<(typeof scriptNames)[number], string>>;
-  readonly manifests: Readonly<Record<(typeof manifestNames)[number], Manifest>>;
+  /** The files of data/scripts and data/manifests, by their paths there. */
+  readonly scripts: Readonly<Record<string, string>>;
+  readonly manifests: Readonly<Record<string, Manifest>>;
 };
 export type Operations = Tables<typeof operationsTables>;
 

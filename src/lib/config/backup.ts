@@ -1,4 +1,4 @@
-import {configRuleRow} from "../catalog/flags.js";
+import {configRuleRow, fileIn} from "../catalog/flags.js";
 import {compareVersions} from "../catalog/versions.js";
 import {addonsOf} from "./clusters/addons.js";
 import {bashList, type ConfigFile, configFile, plannedValue} from "./config-file.js";
@@ -65,7 +65,7 @@ function backupReadme(context: FleetContext): ConfigFile {
   };
   return configFile({
     path: "backup/README.md",
-    text: filledText(context.tables.scripts["backup/README.md"], places),
+    text: filledText(fileIn(context.tables.scripts, "backup/README.md"), places),
     about: "What is backed up, how it is restored, and how to rehearse it."
   });
 }

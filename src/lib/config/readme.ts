@@ -1,4 +1,5 @@
 import {sum} from "d3-array";
+import {fileIn} from "../catalog/flags.js";
 import {withInfeasibleText} from "../plan/headline.js";
 import {machineProviders} from "../sizing/limit-use.js";
 import {platformIdOf} from "../sizing/platform.js";
@@ -43,7 +44,7 @@ export function readme(paths: ReadonlySet<string>, context: FleetContext): Confi
     parts: parts.map(({name}) => name).join(", "),
     growth: actions.length ? ["## As the fleet grows", "", ...bullets(actions.map(escapeMarkdown))] : []
   };
-  const text = filledText(tables.scripts["readme/README.md"], places);
+  const text = filledText(fileIn(tables.scripts, "readme/README.md"), places);
   return configFile({path: "README.md", text, about: "What has to be there, and three steps."});
 }
 

@@ -1,3 +1,4 @@
+import {fileIn} from "../catalog/flags.js";
 import {managementMachines, managementSize} from "./bootstrap.js";
 import {clusterTimeout} from "./clusters/creation.js";
 import {type ClusterSize, clusterSizes, templateSizes, workersOf} from "./clusters/sizes.js";
@@ -52,7 +53,7 @@ function upScript(context: FleetContext): ConfigFile {
     severalSites: sitesOf(plan).length > 1,
     platform: platformSetupOf(context)?.install,
     ownPrometheus: OWN_PROMETHEUS,
-    snapshotTarget: hasStackedEtcd(context) ? tables.scripts["backup/snapshot-target.sh"].trimEnd() : undefined,
+    snapshotTarget: hasStackedEtcd(context) ? fileIn(tables.scripts, "backup/snapshot-target.sh").trimEnd() : undefined,
     hasClusterScript: madeSizes(context).length > 0
   };
   return scriptFile(installerOf(context) ? "up-nkp.sh" : "up.sh", context, {path: "up.sh", places});
@@ -62,7 +63,7 @@ function clusterScript(context: FleetContext): ConfigFile {
   const {upstream, room, beforeCluster} = infrastructureOf(context) ?? {};
   const {flavor, edit: flavorEdit, poolMachines} = controlPlaneProviderOf(context) ?? {};
   const places = {
-    size: context.tables.scripts["size.sh"].trimEnd(),
+    size: fileIn(context.tables.scripts, "size.sh").trimEnd(),
     optional: Object.values(upstream?.optional ?? {}).join("|"),
     room: room?.test,
     noRoom: room?.otherwise,

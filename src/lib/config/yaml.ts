@@ -1,6 +1,6 @@
 import {Document, isNode, isPair, isScalar, Scalar, visit} from "yaml";
-import {type ConfigComponent, configRuleRow} from "../catalog/flags.js";
-import type {ConfigTables, manifestNames, scriptNames} from "../catalog/tables.js";
+import {type ConfigComponent, configRuleRow, fileIn} from "../catalog/flags.js";
+import type {ConfigTables} from "../catalog/tables.js";
 import {hasReached} from "../catalog/versions.js";
 import {type ConfigFile, type ConfigValue, configFile, withPlanned} from "./config-file.js";
 import type {ConfigContext} from "./context.js";
@@ -53,7 +53,6 @@ export function kustomization(folder: string, fields: object, about: string, val
   return configFile({path: `${folder}/kustomization.yaml`, text, about, values});
 }
 
-type ManifestName = (typeof manifestNames)[number];
 export type Places = Readonly<Record<string, unknown>>;
 
 interface Filling extends Partial<Pick<ConfigFile, "path" | "values">> {
@@ -63,14 +62,14 @@ interface Filling extends Partial<Pick<ConfigFile, "path" | "values">> {
 type Source = Pick<ConfigContext, "tables" | "labels">;
 
 /** A file of data/manifests with the values of the plan in its places. */
-export function manifestFile(name: ManifestName, context: Source, filling: Filling = {}): ConfigFile {
+export function manifestFile(name: string, context: Source, filling: Filling = {}): ConfigFile {
   const {path = name, places = {}, values = []} = filling;
-  const about = aboutText(context.tables.manifests[name].about, places);
+  const about = aboutText(fileIn(context.tables.manifests, name).about, places);
   return configFile({path, text: manifestText(name, context, places), about, values});
 }
 
-export function manifestText(name: ManifestName, {tables, labels}: Source, places: Places): string {
-  const objects = filledIn(tables.manifests[name].documents, places) as {metadata?: {labels?: object}}[];
+export function manifestText(name: string, {tables, labels}: Source, places: Places): string {
+  const objects = filledIn(fileIn(tables.manifests, name).documents, places) as {metadata?: {labels?: object}}[];
   const labelled = (one: (typeof objects)[number]) => ({...one.metadata, labels: {...one.metadata?.labels, ...labels}});
   return templateYaml(labels ? objects.map((one) => ({...one, metadata: labelled(one)})) : objects);
 }
@@ -79,12 +78,12 @@ const aboutText = (comment: string, places: Places) => String(filledIn(comment, 
 
 /** A script of data/scripts, whose first comment says what it is. `planned` are values of its variables. */
 export function scriptFile(
-  name: (typeof scriptNames)[number],
+  name: string,
   {tables}: Source,
   {path = name, places, planned = {}, values = []}: Filling & {planned?: Parameters<typeof withPlanned>[1]} = {}
 ): ConfigFile {
   const [, first = "", comment = "", rest = ""] =
-    /^(#!.*\n)?((?:# .*\n)+)#\n([\s\S]*)/.exec(tables.scripts[name]) ?? [];
+    /^(#!.*\n)?((?:# .*\n)+)#\n([\s\S]*)/.exec(fileIn(tables.scripts, name)) ?? [];
   const text = withPlanned(first + (places ? filledText(rest, places) : rest), planned);
   return configFile({path, text, about: aboutText(comment.replace(/^# /gm, ""), places ?? {}), values});
 }

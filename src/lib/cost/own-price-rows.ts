@@ -8,47 +8,36 @@ import {columnName, numbersIn, readTextTable, type TableForm} from "../text/tabl
 import {ownSource} from "./pricing.js";
 
 /** The columns of a price book as a file. `low`, `likely` and `high` are for inputs, the last ones for what is new. */
-export const ownColumns = [
-  "id",
-  "region",
-  "item",
-  "term",
-  "usd",
-  "unit",
-  "above",
-  "up_to",
-  "all_upfront",
-  "as_of",
-  "confidence",
-  "source",
-  "note",
-  "low",
-  "likely",
-  "high",
-  "vcpu",
-  "memory_gib",
-  "architecture",
-  "local_disk_gb",
-  "continent",
-  "latitude",
-  "longitude"
-] as const;
-export type OwnColumn = (typeof ownColumns)[number];
+const columnKinds = {
+  id: "text",
+  region: "text",
+  item: "text",
+  term: "text",
+  usd: "number",
+  unit: "text",
+  above: "number",
+  up_to: "number",
+  all_upfront: "text",
+  as_of: "text",
+  confidence: "text",
+  source: "text",
+  note: "text",
+  low: "number",
+  likely: "number",
+  high: "number",
+  vcpu: "number",
+  memory_gib: "number",
+  architecture: "text",
+  local_disk_gb: "number",
+  continent: "text",
+  latitude: "number",
+  longitude: "number"
+} as const;
+export type OwnColumn = keyof typeof columnKinds;
+export const ownColumns = Object.keys(columnKinds) as OwnColumn[];
 
-/** Columns whose cells are numbers: together they show which sign stands before the decimals. */
-const numberColumns: readonly OwnColumn[] = [
-  "usd",
-  "above",
-  "up_to",
-  "low",
-  "likely",
-  "high",
-  "vcpu",
-  "memory_gib",
-  "local_disk_gb",
-  "latitude",
-  "longitude"
-];
+/** Together their cells show which sign stands before the decimals. */
+const numberColumns = ownColumns.filter((column) => columnKinds[column] === "number");
 
 export const priceBookForm: TableForm = {
   columns: "id and usd, or id and likely",

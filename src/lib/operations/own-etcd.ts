@@ -1,3 +1,4 @@
+import {fileIn} from "../catalog/flags.js";
 import type {ConfigTables} from "../catalog/tables.js";
 import {withPlanned} from "../config/config-file.js";
 import {say} from "../model/say.js";
@@ -20,7 +21,10 @@ export function etcdMends(own: OwnCluster, {targets}: Plan, tables: ConfigTables
   const size = (answer && "samples" in answer && answer.samples[0]?.value) || 0;
   const [real, quota] = [quotaOf(own), (targetValue(targets, "quota") ?? 0) * GIB];
   if (!real || size < real / 2) return [];
-  const {"etcd/defragment.sh": defragment, "etcd/keep-quota.sh": keepQuota} = tables.scripts;
+  const [defragment, keepQuota] = [
+    fileIn(tables.scripts, "etcd/defragment.sh"),
+    fileIn(tables.scripts, "etcd/keep-quota.sh")
+  ];
   const raised = {setting: FLAG, value: String(quota)};
   return [
     {

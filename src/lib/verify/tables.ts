@@ -1,40 +1,28 @@
 import {alertBoundOf} from "../catalog/flags.js";
+import {readTables} from "../catalog/load.js";
 import {
   type AlertBound,
   type AlertRow,
-  type FioOption,
   fioOptionRow,
   prometheusQueryRow,
   type Query
 } from "../catalog/operations-schemas.js";
-import {type ReadFile, readTable} from "../catalog/read-table.js";
+import {type ReadFile, unlisted} from "../catalog/read-table.js";
 import {sentenceRow} from "../catalog/schemas.js";
 import {type Catalog, operationsTables} from "../catalog/tables.js";
-import {fields} from "../scenario/fields.js";
+import {fieldKeys} from "../scenario/fields.js";
 
 /** What a real cluster is measured with; only the page and the command that verify load it. */
-export interface VerifyTables {
-  readonly queries: readonly Query[];
-  readonly fioOptions: readonly FioOption[];
-  readonly sentences: Catalog["sentences"];
-  /** What reads a running management cluster; its user needs kubectl alone. */
-  readonly clusterScript: string;
-  /** What asks a Prometheus the queries, with places for them. */
-  readonly promqlScript: string;
-  /**
-   * What lists every object of Cluster API and its providers, which are in one category. It asks for pages of 500 as they
-   * come from the API server: kubectl itself keeps all objects in memory, several GB of them for some hundred clusters.
-   */
-  readonly objectsScript: string;
-}
+export type VerifyTables = ReturnType<typeof loadVerify>;
 
 /** What is said of measured clusters. */
-export type VerifyTexts = Pick<VerifyTables, "sentences">;
+export type VerifyTexts = Pick<Catalog, "sentences">;
 
 const verifyTables = {
   queries: {file: "verify/queries.csv", row: prometheusQueryRow},
   fioOptions: {file: "verify/fio.csv", row: fioOptionRow},
-  sentences: {file: "verify/sentences.csv", row: sentenceRow}
+  sentences: {file: "verify/sentences.csv", row: sentenceRow},
+  alerts: operationsTables.alerts
 } as const;
 
 /**
@@ -42,30 +30,26 @@ const verifyTables = {
  *
  * @throws Error that names file, row and column of what is wrong
  */
-export function loadVerify(read: ReadFile, catalog: Catalog): VerifyTables {
-  const {queries: q, fioOptions: f, sentences: s} = verifyTables;
-  const {alerts: a} = operationsTables;
-  const alerts = readTable(a.file, read(a.file), a.row);
-  const queries = readTable(q.file, read(q.file), q.row);
-  const fioOptions = readTable(f.file, read(f.file), f.row);
-  const known = {
-    source: idsOf(catalog.sources),
-    limit: idsOf(catalog.limits),
-    check: idsOf(catalog.rolloutChecks),
-    alert: idsOf(alerts),
-    input: new Set(Object.keys(fields))
-  };
+export function loadVerify(read: ReadFile, {sources: source, limits: limit, rolloutChecks: check}: Catalog) {
+  const {queries, fioOptions, sentences, alerts} = readTables(verifyTables, read);
+  const input = fieldKeys.map((id) => ({id}));
   const problems = [
-    ...queries.flatMap((row) => unknown(q.file, row, known)),
-    ...fioOptions.flatMap((row) => unknown(f.file, row, {source: known.source}))
+    ...unlisted(verifyTables.queries.file, queries, {source, limit, check, alert: alerts, input}),
+    ...unlisted(verifyTables.fioOptions.file, fioOptions, {source})
   ];
   if (problems.length) throw new Error(problems.join("\n"));
   return {
-    queries: queries.map((query) => withAlertBound(query, alerts)),
+    queries: queries.map((query) => withAlertBound(query, alerts)) as readonly Query[],
     fioOptions,
-    sentences: readTable(s.file, read(s.file), s.row),
+    sentences,
+    /** What reads a running management cluster; its user needs kubectl alone. */
     clusterScript: read("verify/headroom-cluster.sh"),
+    /** What asks a Prometheus the queries, with places for them. */
     promqlScript: read("verify/headroom-promql.sh"),
+    /**
+     * What lists every object of Cluster API and its providers, which are in one category. It asks for pages of 500 as they
+     * come from the API server: kubectl itself keeps all objects in memory, several GB of them for some hundred clusters.
+     */
     objectsScript: read("verify/headroom-objects.sh")
   };
 }
@@ -80,15 +64,4 @@ function alertBound({id, query}: Query, {alert, expr}: AlertRow): AlertBound {
   if (most === undefined || expr !== `${asked} > ${most}` || !query.includes(asked))
     throw new Error(`${verifyTables.queries.file} row ${id}, column alert: ${alert} fires on other values, ${expr}`);
   return {alert, most};
-}
-
-function idsOf(rows: readonly {id: string}[]): Set<string> {
-  return new Set(rows.map(({id}) => id));
-}
-
-function unknown<R extends {id: string}>(file: string, row: R, known: Partial<Record<keyof R, Set<string>>>): string[] {
-  return Object.entries<Set<string>>(known as Record<string, Set<string>>).flatMap(([column, ids]) => {
-    const cell = String(row[column as keyof R]);
-    return cell && !ids.has(cell) ? [`${file} row ${row.id}, column ${column}: ${cell} is not in the list`] : [];
-  });
 }

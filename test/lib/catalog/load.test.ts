@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import {readData} from "../../../src/data/read-data.js";
+import {listData, readData} from "../../../src/data/read-data.js";
 import {loadCatalog, loadConfigTables, staleRows} from "../../../src/lib/catalog/load.js";
 import {catalog, library, reference} from "../../library.js";
 
@@ -74,7 +74,7 @@ test("every row has a source, a section and a kind, and every source a date it w
 });
 
 const load = (file: string, edit: (text: string) => string) =>
-  loadConfigTables((path) => (path === file ? edit(readData(path)) : readData(path)), {catalog, reference});
+  loadConfigTables((path) => (path === file ? edit(readData(path)) : readData(path)), listData, {catalog, reference});
 
 test("loadConfigTables(data/) reads every flag with its meaning and evidence", () => {
   const {flags, wrongFlags} = load("", (text) => text);

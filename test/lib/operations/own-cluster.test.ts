@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import {readData} from "../../../src/data/read-data.js";
+import {listData, readData} from "../../../src/data/read-data.js";
 import {loadConfigTables} from "../../../src/lib/catalog/load.js";
 import {isKnown} from "../../../src/lib/config/flags.js";
 import {judgeCluster} from "../../../src/lib/operations/own-cluster.js";
@@ -10,7 +10,7 @@ import {resultsOf} from "../../../src/lib/verify/measurements.js";
 import {catalog, library, verify} from "../../library.js";
 import {lines, written} from "../../own-cluster.js";
 
-const tables = {...loadConfigTables(readData, library), ...verify()};
+const tables = {...loadConfigTables(readData, listData, library), ...verify()};
 
 /** What is said of the cluster of a file, with some of its words replaced. */
 function judged(...changes: readonly (readonly [from: string | RegExp, to: string])[]) {

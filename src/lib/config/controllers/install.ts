@@ -1,3 +1,4 @@
+import {fileIn} from "../../catalog/flags.js";
 import {isMinor} from "../../catalog/versions.js";
 import {type ConfigFile, configFile} from "../config-file.js";
 import {type ConfigContext, managerNamespace, shardNumbers, variable} from "../context.js";
@@ -33,7 +34,7 @@ export function kustomizeFiles(context: ConfigContext): ConfigFile[] {
         ]),
     configFile({
       path: "controllers/README.md",
-      text: filledText(context.tables.scripts["readme/controllers.md"], places),
+      text: filledText(fileIn(context.tables.scripts, "readme/controllers.md"), places),
       about: "How to apply the patches, what is the default already, and what is not generated."
     })
   ];

@@ -1,4 +1,5 @@
 import type {Panel} from "../../catalog/flag-schemas.js";
+import {fileIn} from "../../catalog/flags.js";
 import {isMetricAvailable, type Plan} from "../../plan/plan.js";
 import {withWindows} from "../../sizing/targets.js";
 import {type ConfigFile, type ConfigValue, configFile, plannedValue} from "../config-file.js";
@@ -7,7 +8,7 @@ import {filledIn} from "../yaml.js";
 
 export function dashboardFile(context: FleetContext, isServed = (_expr: string) => true): ConfigFile {
   const {panels, manifests} = context.tables;
-  const {about, documents} = manifests["monitoring/dashboard.yaml"];
+  const {about, documents} = fileIn(manifests, "monitoring/dashboard.yaml");
   const served = panels.filter((panel) => {
     const expr = panelQuery(panel, context);
     return isServed(expr) && isMetricAvailable(expr, context);
