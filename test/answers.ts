@@ -73,7 +73,7 @@ function answersTo(input: ScenarioInput, priced: typeof catalog) {
     cost: sheetCsv(costSheet(planned, priced), costRows(planned, priced)).replace("\ufeff", "").trimEnd().split("\r\n"),
     memo: {
       ...decided,
-      options: decided.options.map(({plan: _plan, catalog: _catalog, ...said}) => said),
+      options: decided.options.map(({plan: _plan, catalog: _catalog, years: _years, ...said}) => said),
       dataVersion: undefined,
       recommendation: recommendation(decided.options, decided.fleet, priced)
     },

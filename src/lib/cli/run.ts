@@ -2,7 +2,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {type Compared, compareAll} from "../compare/compare.js";
 import {ownHostsOf, ownHostsWords} from "../cost/own-hosts.js";
 import {changeMarkdown, compareCsv, compareText} from "../export/compare.js";
-import {aheadText, roomText} from "../export/growth.js";
+import {aheadText} from "../export/growth.js";
 import {orderCsv} from "../export/order.js";
 import {billCsv, planFileText} from "../export/plan.js";
 import {parametersCsv, riskCsv, riskText, tornadoCsv} from "../export/risk.js";
@@ -11,7 +11,6 @@ import {explainWithFailure} from "../failure/failure.js";
 import {isGrowing} from "../growth/fleet.js";
 import {growthOf} from "../growth/growth.js";
 import {actionText, aheadOf} from "../growth/outlook.js";
-import {roomNow} from "../growth/room.js";
 import {isInClass} from "../plan/capacity.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {optionalTiers} from "../plan/tiers.js";
@@ -175,9 +174,14 @@ function formatPlan(
 ): string {
   if (format === "csv") return billCsv(planned, catalog, formatLink(input, catalog), costInterval(planned, catalog));
   if (format === "table") {
-    const ahead = aheadOf(planned.scenario, catalog, today);
+    const years = budgeted(input, catalog, today);
     const own = ownHostsOf(planned, catalog);
-    return `${[planText(planned, catalog, budgeted(input, catalog, today), optionalTiers(planned, catalog)), roomText(ahead?.room ?? roomNow(planned.scenario, catalog)), own ? ownHostsWords(own, catalog) : "", ahead ? aheadText(ahead, today) : ""].filter(Boolean).join("\n\n")}\n`;
+    const parts = [
+      planText(planned, catalog, years, optionalTiers(planned, catalog)),
+      own && ownHostsWords(own, catalog),
+      aheadText(years)
+    ];
+    return `${parts.filter(Boolean).join("\n\n")}\n`;
   }
   return planFileText(planned, catalog, costInterval(planned, catalog), today);
 }

@@ -41,7 +41,12 @@ test("managedOffer(plan) is the fee of the cloud in place of what the control pl
   const managed = plan({clusters: 12, provider: "azure", managedControlPlane: true}, catalog);
   const saved = (planned.cost?.month.plan ?? 0) - (managed.cost?.month.plan ?? 0);
   expect(saved).toBeGreaterThan(100);
-  expect(offer).toEqual({name: "AKS", input: {managedControlPlane: true}, month: expect.closeTo(-saved, 2)});
+  expect(offer).toEqual({
+    name: "AKS",
+    input: {managedControlPlane: true},
+    month: expect.closeTo(-saved, 2),
+    price: `− ${Math.round(saved)} USD a month`
+  });
   expect(planText(planned, catalog)).toContain(
     `On AKS the management cluster itself would cost ${Math.round(saved)} USD a month less`
   );
