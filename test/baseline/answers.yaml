@@ -1,7 +1,7 @@
 60 clusters on own hosts:
   plan:
     - "60 clusters and 1,200 machines need one management cluster: 7 virtual machines with 44 vCPU and 176 GiB. Far from any limit: 1,200 Machine objects, tested to 12,020."
-    - "This plan costs 379 USD a month on your own hardware, 6.31 USD per workload cluster. 62 % of that is platform. Licences are not entered. This is the plan's share of your existing hosts: you need no new servers if they have room for it. 1 price differs from the price book."
+    - This plan costs 180 USD a month on your own hardware. Licences are not entered. 1 price differs from the price book.
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
     - control plane mc1,region-1,share of your existing hosts,Share of your hosts,0.132418,host-month,1088.187151,144.10,0.00,,,undated,high,own
@@ -21,7 +21,24 @@
           site: No impact
           management-cluster: 60 clusters cannot be changed for 74 min; restored from a backup
           region: 60 clusters down; restored from a backup
-        actions: []
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 179.92
+          lastMonth: 179.92
+          ownEachMonth: 0
+          allMonths: 6477.1
+          later: 0
+          total: 6477.1
+          until: 2029-12-01
+          months: 36
+          toClusters: 104
+          servers: 0
+          isOnHosts: true
+          lacksLicences: true
+        actions:
+          - "Now: Reserve 44 vCPU, 176 GiB of memory and 1 TB of disk (for 60 clusters, and enough until December 2029)"
+          - "By April 2027: Upgrade CAPX v1.10 (Cluster API v1.16 of April 2027 drops its contract, v1beta1)"
         lasts: at 481 clusters
         next: Next management cluster
         obstacle: ""
@@ -35,24 +52,41 @@
           site: No impact
           management-cluster: 30 clusters cannot be changed for 32 min; restored elsewhere from a backup
           region: 60 clusters down; restored from a backup
-        actions: []
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 359.84
+          lastMonth: 359.84
+          ownEachMonth: 0
+          allMonths: 12954
+          later: 0
+          total: 12954
+          until: 2029-12-01
+          months: 36
+          toClusters: 104
+          servers: 0
+          isOnHosts: true
+          lacksLicences: true
+        actions:
+          - "Now: Reserve 88 vCPU, 352 GiB of memory and 2.1 TB of disk (for 60 clusters, and enough until December 2029)"
+          - "By April 2027: Upgrade CAPX v1.10 (Cluster API v1.16 of April 2027 drops its contract, v1beta1)"
         lasts: at 962 clusters
         next: Outgrown
         obstacle: ""
     unknowns:
-      - "Not in the cost: the workload clusters themselves, Prism Central VMs, backups of etcd and of the object storage, logs of the workload clusters, load balancers and addresses of applications, licences, support of software, staff, requests to object storage, traffic to the internet and to your own sites, images, repositories and backups that components keep."
+      - "Not in the cost: the workload clusters themselves; Prism Central VMs; backups of etcd and of the object storage; logs of the workload clusters; load balancers and addresses of applications; licences; installation, migration and training; support of software; staff; requests to object storage; traffic to the internet and to your own sites; images, repositories and backups that components keep."
     restsOn:
       - "Prices: your own hardware, as of undated"
       - "Prices changed: Server with two sockets of 48 cores 30,000 USD"
-    recommendation: "We recommend A: one management cluster, for 379 USD a month. It costs least. It has the fewest nodes to run. This is for 60 workload clusters with 1,200 machines. Fleet management survives the loss of a zone, but not of a management cluster or a region. B costs 379 USD a month more, and also survives the loss of a management cluster."
+    recommendation: "We recommend A: one management cluster, for 180 USD a month. It costs least until December 2029. It has the fewest virtual machines to run. This is for 60 workload clusters with 1,200 machines. Fleet management survives the loss of a zone, but not of a management cluster or a region. B costs 6,477 USD more until December 2029, and also survives the loss of a management cluster."
   failure:
     - Fleet management survives the loss of a zone, but not of a management cluster or a region.
     - No impact
     - 60 clusters cannot be changed for 74 min; restored from a backup
     - 60 clusters down; restored from a backup
   layouts:
-    - "One management cluster is enough: 379 USD a month. If region-1 fails, 60 workload clusters go down."
-    - This is the cheapest layout that works.
+    - One management cluster is enough for 60 clusters. If region-1 fails, 60 workload clusters go down.
+    - At 6,477 USD in all until December 2029, it is the cheapest layout that works.
   rollout: "60 clusters take 2 h to create. The bottleneck is the provider; next: the API rate limits of Cluster API v1.13 (15 min) and the CPU (15 min). An upgrade in 8 h means 30 clusters at once, with 60 surge machines."
   steps:
     - "3 control-plane nodes of at least 4 vCPU and 16 GiB and 4 workers: 7 nodes, 44 vCPU and 176 GiB in all."
@@ -106,17 +140,17 @@
     - "look: IOPS of the storage container, 5,000 IOPS, undefined"
     - "look: Addresses of the AHV networks for one management cluster, not given, 3600"
   books:
-    - '{"book":"onprem","month":{"low":378.87,"plan":378.87,"high":393.84},"upfront":{"low":0,"plan":0,"high":0},"threads":56,"perThread":6.7655,"used":null,"payments":{"upfront":0,"termMonths":60,"month":179.92},"breakEven":null,"replaced":[],"unpriced":0}'
-    - '{"book":"aws","month":{"low":1591.4,"plan":1592.5,"high":1772.6},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":36.192,"used":null,"payments":{"upfront":0,"termMonths":12,"month":1592.5},"breakEven":{"months":1,"within":60,"utilisation":0.12539},"replaced":[],"unpriced":0}'
-    - '{"book":"gcp","month":{"low":1230.1,"plan":1230.6,"high":1397},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":27.968,"used":null,"payments":{"upfront":0,"termMonths":12,"month":1230.6},"breakEven":{"months":1,"within":60,"utilisation":0.21052},"replaced":[],"unpriced":0}'
-    - '{"book":"azure","month":{"low":1741.3,"plan":1741.3,"high":1872.7},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":39.575,"used":null,"payments":{"upfront":0,"termMonths":12,"month":1741.3},"breakEven":{"months":1,"within":60,"utilisation":0.11631},"replaced":[],"unpriced":0}'
+    - '{"book":"onprem","month":{"low":378.87,"plan":378.87,"high":393.84},"upfront":{"low":0,"plan":0,"high":0},"threads":56,"perThread":6.7655,"payments":{"once":0,"upfront":0,"termMonths":60,"month":179.92},"unpriced":0}'
+    - '{"book":"aws","month":{"low":1591.4,"plan":1592.5,"high":1772.6},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":36.192,"payments":{"once":0,"upfront":0,"termMonths":12,"month":1592.5},"unpriced":0}'
+    - '{"book":"gcp","month":{"low":1230.1,"plan":1230.6,"high":1397},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":27.968,"payments":{"once":0,"upfront":0,"termMonths":12,"month":1230.6},"unpriced":0}'
+    - '{"book":"azure","month":{"low":1741.3,"plan":1741.3,"high":1872.7},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":39.575,"payments":{"once":0,"upfront":0,"termMonths":12,"month":1741.3},"unpriced":0}'
   commitments: []
   next: Next management cluster
-  workload: "A cluster of 20 nodes and 600 pods needs 1 API server for its requests, 3 DNS replicas and a /19 for its pods. Nearest limit: Pods of a node (soft limit), 38 % used."
+  workload: "A cluster of 20 nodes is far from any limit. With 600 pods it needs 1 API server for its requests, 3 DNS replicas and a /19 for its pods. Nearest limit: Pods of a node (soft limit), 38 % used."
 700 clusters in two regions of AWS:
   plan:
     - "700 clusters and 14,000 machines get 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge with 88 vCPU and 352 GiB. Nearest limit: 7,000 Machine objects, tested to 12,020."
-    - This plan costs 3,330 USD a month on AWS, 4.76 USD per workload cluster. 66 % of that is platform. Licences are not entered. Bought in us-east-1 and eu-west-1, on demand.
+    - This plan costs 3,330 USD a month on AWS. Licences are not entered. Bought in us-east-1 and eu-west-1, on demand.
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
     - control plane mc1,us-east-1,virtual machines,3 × m6a.xlarge,2190,h,0.1728,378.43,0.00,,us-east-1,2026-07-20,high,karpenter-aws
@@ -143,69 +177,95 @@
     options:
       - letter: a
         name: ""
-        survives: Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware.
+        survives: Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. After the loss of a management cluster, those that take over exceed 2 limits.
         managedAfter:
           - site
           - management-cluster
           - region
         losses:
           site: No impact
-          management-cluster: 350 clusters cannot be changed for 58 min; restored elsewhere from a backup, with more hardware
+          management-cluster: 350 clusters cannot be changed for 58 min; restored elsewhere from a backup, with more hardware and beyond 2 limits
           region: 350 clusters down; the others stay managed
-        actions: []
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 3329.7
+          lastMonth: 6653.1
+          ownEachMonth: 0
+          allMonths: 185090
+          later: 0
+          total: 185090
+          until: 2029-12-01
+          months: 36
+          toClusters: 1210
+          servers: 0
+          isOnHosts: false
+          lacksLicences: true
+        actions:
+          - "Now: Start 8 × m6a.2xlarge and 6 × m6a.xlarge (for 700 clusters)"
+          - "Now: Ask for larger quotas (Ask AWS in us-east-1 for 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways in each zone, 607 Network Load Balancers, 52 DescribeInstances calls a second, 12,114 network interfaces and 3,035 security groups, if you have not done so yet. Other regions need their own.)"
+          - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 736 clusters)"
+          - "By April 2027: Upgrade CAPA v2.11 (Cluster API v1.16 of April 2027 drops its contract, v1beta1)"
+          - "By May 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in May 2027, beyond 750 clusters)"
+          - "By September 2028: Set up 2 more management clusters in us-east-1 and eu-west-1 (80 % of the limit on Machine objects is reached in September 2028, beyond 961 clusters)"
+          - "By September 2028: Order 12 × m6a.xlarge and 6 × m6a.2xlarge in place of 6 × r6i.xlarge (80 % of the limit on Machine objects is reached in September 2028, beyond 961 clusters)"
         lasts: at 962 clusters
         next: Next management cluster
         obstacle: ""
       - letter: b
         name: ""
-        survives: Fleet management survives the loss of a zone, but not of a management cluster or a region.
-        managedAfter:
-          - site
-        losses:
-          site: No impact
-          management-cluster: 700 clusters cannot be changed for 2.1 h; restored from a backup
-          region: 350 clusters down; 350 clusters cannot be changed for 2.1 h; restored from a backup
-        actions: []
-        lasts: now
-        next: Outgrown
-        obstacle: ""
-      - letter: c
-        name: ""
-        survives: Fleet management survives the loss of a zone, and of a management cluster with more hardware, but not of a region.
+        survives: Fleet management survives the loss of a zone, and of a management cluster with more hardware, but not of a region. After the loss of a management cluster, those that take over exceed 2 limits.
         managedAfter:
           - site
           - management-cluster
         losses:
           site: No impact
-          management-cluster: 350 clusters cannot be changed for 58 min; restored elsewhere from a backup, with more hardware
+          management-cluster: 350 clusters cannot be changed for 58 min; restored elsewhere from a backup, with more hardware and beyond 2 limits
           region: 350 clusters down; 350 clusters cannot be changed for 1.6 h; restored from a backup
-        actions: []
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 3167.6
+          lastMonth: 7657.8
+          ownEachMonth: 0
+          allMonths: 195890
+          later: 0
+          total: 195890
+          until: 2029-12-01
+          months: 36
+          toClusters: 1210
+          servers: 0
+          isOnHosts: false
+          lacksLicences: true
+        actions:
+          - "Now: Start 8 × m6a.2xlarge and 6 × m6a.xlarge (for 700 clusters)"
+          - "Now: Ask for larger quotas (Ask AWS in us-east-1 for 1,824 Elastic IPs, 609 VPCs, 608 NAT gateways in each zone, 608 Network Load Balancers, 52 DescribeInstances calls a second, 12,130 network interfaces and 3,040 security groups, if you have not done so yet. Other regions need their own.)"
+          - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 736 clusters)"
+          - "By April 2027: Upgrade CAPA v2.11 (Cluster API v1.16 of April 2027 drops its contract, v1beta1)"
+          - "By May 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in May 2027, beyond 750 clusters)"
+          - "By September 2028: Set up 1 more management cluster in us-east-1 (80 % of the limit on Machine objects is reached in September 2028, beyond 961 clusters)"
+          - "By September 2028: Order 3 × r6i.xlarge and 11 × m6a.2xlarge (80 % of the limit on Machine objects is reached in September 2028, beyond 961 clusters)"
         lasts: at 962 clusters
         next: Next management cluster
         obstacle: ""
     unknowns:
-      - Ask AWS in us-east-1 for 1,053 Elastic IPs before cluster 1, 352 VPCs before cluster 4, 351 NAT gateways in each zone before cluster 5, 351 Network Load Balancers before cluster 50, 31 DescribeInstances calls a second before cluster 105 and 7,007 network interfaces before cluster 250. Other regions need their own. (A)
-      - Layout single manages everything from us-east-1; eu-west-1 has no management cluster, and the clusters there are managed remotely. (B)
-      - In mc1, 14,000 Machine objects, tested to 12,020. Take 2 management clusters. (B)
-      - 4 more warnings, listed with the plan.
-      - 10 % of the cost of A rests on estimated prices.
-      - 6.2 % of the cost of B rests on estimated prices.
-      - 9.1 % of the cost of C rests on estimated prices.
-      - "Not in the cost: the workload clusters themselves, backups of etcd and of the object storage, logs of the workload clusters, load balancers and addresses of applications, licences, support of software, staff, requests to object storage, traffic to the internet and to your own sites, images, repositories and backups that components keep."
+      - This layout manages everything from us-east-1; eu-west-1 has no management cluster, and the clusters there are managed remotely. (B)
+      - Up to 10 % of the cost rests on estimated prices.
+      - "Not in the cost: the workload clusters themselves; backups of etcd and of the object storage; logs of the workload clusters; load balancers and addresses of applications; licences; installation, migration and training; support of software; staff; requests to object storage; traffic to the internet and to your own sites; images, repositories and backups that components keep."
     restsOn:
       - "Prices: AWS (us-east-1 and eu-west-1), on demand, as of 2024-07-01 to 2026-07-20, some undated"
       - "Prices: AWS (us-east-1), on demand, as of 2024-07-01 to 2026-07-20, some undated"
       - "Infrastructure provider: AWS"
-    recommendation: "We recommend A: 2 management clusters in 2 regions, for 3,330 USD a month. This is for 700 workload clusters with 14,000 machines in 2 regions. Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. B costs 751 USD a month less, but does not survive the loss of a management cluster or a region. C costs 162 USD a month less, but does not survive the loss of a region."
+    recommendation: "We recommend A: 2 management clusters in 2 regions, for 3,330 USD a month. It costs least until December 2029. This is for 700 workload clusters with 14,000 machines in 2 regions. Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. After the loss of a management cluster, those that take over exceed 2 limits. B costs 10,804 USD more until December 2029."
   failure:
-    - Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware.
+    - Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. After the loss of a management cluster, those that take over exceed 2 limits.
     - No impact
-    - 350 clusters cannot be changed for 58 min; restored elsewhere from a backup, with more hardware
+    - 350 clusters cannot be changed for 58 min; restored elsewhere from a backup, with more hardware and beyond 2 limits
     - 350 clusters down; the others stay managed
     - 350 clusters down; the others stay managed
   layouts:
-    - This plan with 2 management clusters in 2 regions comes to 3,330 USD a month. If us-east-1 fails, 350 workload clusters go down.
-    - One management cluster would come to 2,579 USD a month, at 116 % of 12,020 Machine objects (tested by Headroom), and losing a region then hits 100 % of the clusters.
+    - This plan has 2 management clusters in 2 regions. If us-east-1 fails, 350 workload clusters go down.
+    - At 185,086 USD in all until December 2029, it is the cheapest layout that works.
   rollout: '700 clusters take 6.8 h to create. The bottleneck is the provider in the largest management cluster, which has 350 of them; next: the API rate limits of Cluster API v1.14 (88 min) and the CPU (87 min). An upgrade in 8 h means 350 clusters at once, with 700 surge machines. This assumes 10 machines at once, each in 35 s (30 s to 40 s), as published for AWS: set your own pace under "More".'
   steps:
     - "In this plan us-east-1 and eu-west-1; management clusters: 2, the largest with 350 clusters and 7,000 machines."
@@ -250,20 +310,20 @@
     - "look: Security groups of a network interface, 5 groups, undefined"
     - "look: Prefix delegation, not given, undefined"
   books:
-    - '{"book":"onprem","month":{"low":3021.1,"plan":3021.1,"high":3021.1},"upfront":{"low":117600,"plan":117600,"high":117600},"threads":1024,"perThread":2.9503,"used":0.2716,"payments":{"upfront":117600,"termMonths":60,"month":1061.1},"breakEven":null,"replaced":[],"unpriced":0}'
-    - '{"book":"aws","month":{"low":3309.8,"plan":3329.7,"high":5547.9},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":37.837,"used":null,"payments":{"upfront":0,"termMonths":12,"month":3329.7},"breakEven":{"months":52,"within":60,"utilisation":0.89482},"replaced":[],"unpriced":0}'
-    - '{"book":"gcp","month":{"low":2651.1,"plan":2661,"high":4583},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":30.239,"used":null,"payments":{"upfront":0,"termMonths":12,"month":2661},"breakEven":{"months":null,"within":60,"utilisation":1.1499},"replaced":[],"unpriced":0}'
-    - '{"book":"azure","month":{"low":3623.1,"plan":3623.1,"high":5723.8},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":41.172,"used":null,"payments":{"upfront":0,"termMonths":12,"month":3623.1},"breakEven":{"months":46,"within":60,"utilisation":0.81534},"replaced":[],"unpriced":0}'
+    - '{"book":"onprem","month":{"low":3021.1,"plan":3021.1,"high":3021.1},"upfront":{"low":117600,"plan":117600,"high":117600},"threads":1024,"perThread":2.9503,"payments":{"once":0,"upfront":117600,"termMonths":60,"month":1061.1},"unpriced":0}'
+    - '{"book":"aws","month":{"low":3309.8,"plan":3329.7,"high":5547.9},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":37.837,"payments":{"once":0,"upfront":0,"termMonths":12,"month":3329.7},"unpriced":0}'
+    - '{"book":"gcp","month":{"low":2651.1,"plan":2661,"high":4583},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":30.239,"payments":{"once":0,"upfront":0,"termMonths":12,"month":2661},"unpriced":0}'
+    - '{"book":"azure","month":{"low":3623.1,"plan":3623.1,"high":5723.8},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":41.172,"payments":{"once":0,"upfront":0,"termMonths":12,"month":3623.1},"unpriced":0}'
   commitments:
-    - '{"commitment":"on-demand","month":{"low":3309.8,"plan":3329.7,"high":5547.9},"year":{"low":39718,"plan":39956,"high":66575},"upfront":{"low":0,"plan":0,"high":0},"saving":0,"savingShare":0,"shorterTerms":0}'
-    - '{"commitment":"1yr","month":{"low":2187.3,"plan":2207.2,"high":3632.4},"year":{"low":26248,"plan":26486,"high":43589},"upfront":{"low":21740,"plan":21740,"high":37090},"saving":1122.5,"savingShare":0.33712,"shorterTerms":0}'
-    - '{"commitment":"3yr","month":{"low":1534.2,"plan":1554,"high":2518.1},"year":{"low":18410,"plan":18648,"high":30217},"upfront":{"low":41706,"plan":41706,"high":71156},"saving":1775.7,"savingShare":0.53328,"shorterTerms":0}'
+    - '{"commitment":"on-demand","month":{"low":3309.8,"plan":3329.7,"high":5547.9},"year":{"low":39718,"plan":39956,"high":66575},"upfront":{"low":0,"plan":0,"high":0},"eachMonth":{"low":3309.8,"plan":3329.7,"high":5547.9},"saving":0,"savingShare":0}'
+    - '{"commitment":"1yr","month":{"low":2187.3,"plan":2207.2,"high":3632.4},"year":{"low":26248,"plan":26486,"high":43589},"upfront":{"low":21740,"plan":21740,"high":37090},"eachMonth":{"low":375.69,"plan":395.53,"high":541.56},"saving":1122.5,"savingShare":0.33712}'
+    - '{"commitment":"3yr","month":{"low":1534.2,"plan":1554,"high":2518.1},"year":{"low":18410,"plan":18648,"high":30217},"upfront":{"low":41706,"plan":41706,"high":71156},"eachMonth":{"low":375.69,"plan":395.53,"high":541.56},"saving":1775.7,"savingShare":0.53328}'
   next: Next management cluster
-  workload: "A cluster of 20 nodes and 600 pods needs 1 API server for its requests, 3 DNS replicas and a /19 for its pods. Nearest limit: Pods of a node (soft limit), 38 % used."
+  workload: "A cluster of 20 nodes is far from any limit. With 600 pods it needs 1 API server for its requests, 3 DNS replicas and a /19 for its pods. Nearest limit: Pods of a node (soft limit), 38 % used."
 150 hosted control planes:
   plan:
     - "150 clusters and 900 machines need one management cluster: 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5 with 1,188 vCPU and 4,752 GiB. Far from any limit: 1,200 Azure resource objects; Kubernetes recommends at most 10,000."
-    - This plan costs 43,461 USD a month on Azure, 290 USD per workload cluster. 97 % of that is hosted control planes. Licences are not entered. Bought in eastus2, on demand.
+    - This plan costs 43,461 USD a month on Azure. Licences are not entered. Bought in eastus2, on demand.
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
     - control plane mc1,region-1,virtual machines,3 × Standard_D4s_v5,2190,h,0.192,420.48,0.00,,eastus2,2026-06-18,high,karpenter-azure
@@ -294,7 +354,60 @@
           site: No impact
           management-cluster: 150 clusters down; restored from a backup
           region: 150 clusters down; restored from a backup
-        actions: []
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 43461
+          lastMonth: 73241
+          ownEachMonth: 0
+          allMonths: 2034700
+          later: 0
+          total: 2034700
+          until: 2029-12-01
+          months: 36
+          toClusters: 259
+          servers: 0
+          isOnHosts: false
+          lacksLicences: true
+        actions:
+          - "Now: Start 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5 (for 150 clusters)"
+          - "Now: Ask for larger quotas (Ask Azure for 520 public IP addresses. Use more than one subscription: 2 with 200 route tables each, if you have not done so yet.)"
+          - "By January 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in January 2027, beyond 151 clusters)"
+          - "By February 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2027, beyond 153 clusters)"
+          - "By March 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in March 2027, beyond 155 clusters)"
+          - "By April 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in April 2027, beyond 157 clusters)"
+          - "By April 2027: Upgrade CAPZ v1.26 (Cluster API v1.16 of April 2027 drops its contract, v1beta1)"
+          - "By May 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in May 2027, beyond 160 clusters)"
+          - "By June 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2027, beyond 162 clusters)"
+          - "By July 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2027, beyond 164 clusters)"
+          - "By August 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2027, beyond 168 clusters)"
+          - "By September 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in September 2027, beyond 170 clusters)"
+          - "By October 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in October 2027, beyond 172 clusters)"
+          - "By December 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in December 2027, beyond 177 clusters)"
+          - "By January 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in January 2028, beyond 181 clusters)"
+          - "By February 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2028, beyond 183 clusters)"
+          - "By March 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in March 2028, beyond 187 clusters)"
+          - "By April 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in April 2028, beyond 189 clusters)"
+          - "By May 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in May 2028, beyond 192 clusters)"
+          - "By June 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2028, beyond 194 clusters)"
+          - "By July 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2028, beyond 198 clusters)"
+          - "By August 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2028, beyond 200 clusters)"
+          - "By September 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in September 2028, beyond 204 clusters)"
+          - "By October 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in October 2028, beyond 206 clusters)"
+          - "By November 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in November 2028, beyond 211 clusters)"
+          - "By December 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in December 2028, beyond 213 clusters)"
+          - "By January 2029: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in January 2029, beyond 217 clusters)"
+          - "By February 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2029, beyond 219 clusters)"
+          - "By March 2029: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in March 2029, beyond 224 clusters)"
+          - "By April 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in April 2029, beyond 226 clusters)"
+          - "By May 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in May 2029, beyond 230 clusters)"
+          - "By June 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2029, beyond 234 clusters)"
+          - "By July 2029: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2029, beyond 238 clusters)"
+          - "By August 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2029, beyond 241 clusters)"
+          - "By September 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in September 2029, beyond 245 clusters)"
+          - "By October 2029: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in October 2029, beyond 249 clusters)"
+          - "By November 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in November 2029, beyond 251 clusters)"
+          - "By December 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in December 2029, beyond 256 clusters)"
         lasts: at 1,001 clusters
         next: Next management cluster
         obstacle: ""
@@ -307,32 +420,79 @@
           site: No impact
           management-cluster: 75 clusters down; restored from a backup
           region: 150 clusters down; restored from a backup
-        actions: []
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 46048
+          lastMonth: 75244
+          ownEachMonth: 0
+          allMonths: 2118400
+          later: 0
+          total: 2118400
+          until: 2029-12-01
+          months: 36
+          toClusters: 259
+          servers: 0
+          isOnHosts: false
+          lacksLicences: true
+        actions:
+          - "Now: Start 74 × Standard_D16s_v5, 6 × Standard_D8s_v5 and 6 × Standard_D4s_v5 (for 150 clusters)"
+          - "Now: Ask for larger quotas (Ask Azure for 522 public IP addresses. Use more than one subscription: 2 with 200 route tables each, if you have not done so yet.)"
+          - "By February 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2027, beyond 152 clusters)"
+          - "By March 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in March 2027, beyond 156 clusters)"
+          - "By April 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in April 2027, beyond 157 clusters)"
+          - "By April 2027: Upgrade CAPZ v1.26 (Cluster API v1.16 of April 2027 drops its contract, v1beta1)"
+          - "By June 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2027, beyond 162 clusters)"
+          - "By July 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2027, beyond 166 clusters)"
+          - "By August 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2027, beyond 167 clusters)"
+          - "By September 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in September 2027, beyond 170 clusters)"
+          - "By October 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in October 2027, beyond 174 clusters)"
+          - "By November 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in November 2027, beyond 175 clusters)"
+          - "By December 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in December 2027, beyond 178 clusters)"
+          - "By January 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in January 2028, beyond 182 clusters)"
+          - "By February 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2028, beyond 183 clusters)"
+          - "By March 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in March 2028, beyond 186 clusters)"
+          - "By May 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in May 2028, beyond 192 clusters)"
+          - "By June 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2028, beyond 196 clusters)"
+          - "By July 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2028, beyond 197 clusters)"
+          - "By August 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2028, beyond 200 clusters)"
+          - "By September 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in September 2028, beyond 204 clusters)"
+          - "By October 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in October 2028, beyond 208 clusters)"
+          - "By November 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in November 2028, beyond 212 clusters)"
+          - "By December 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in December 2028, beyond 213 clusters)"
+          - "By January 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in January 2029, beyond 216 clusters)"
+          - "By February 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2029, beyond 220 clusters)"
+          - "By April 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in April 2029, beyond 226 clusters)"
+          - "By May 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in May 2029, beyond 230 clusters)"
+          - "By June 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2029, beyond 234 clusters)"
+          - "By July 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2029, beyond 238 clusters)"
+          - "By August 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2029, beyond 242 clusters)"
+          - "By September 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in September 2029, beyond 246 clusters)"
+          - "By October 2029: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in October 2029, beyond 250 clusters)"
+          - "By November 2029: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in November 2029, beyond 251 clusters)"
+          - "By December 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in December 2029, beyond 256 clusters)"
         lasts: at 2,001 clusters
         next: Outgrown
         obstacle: ""
     unknowns:
-      - Ask Azure for 302 public IP addresses before cluster 5. (A)
       - "Hosted control planes need 72 nodes of their own. The API requests of their operators are not modelled: in a public report of 440 hosted clusters, API servers with 64 GiB ran out of memory. (A)"
-      - Ask Azure for 304 public IP addresses before cluster 4. (B)
-      - 1 more warning, listed with the plan.
-      - 2.5 % of the cost of A rests on estimated prices.
-      - 2.6 % of the cost of B rests on estimated prices.
-      - "Not in the cost: the workload clusters themselves, backups of etcd and of the object storage, logs of the workload clusters, load balancers and addresses of applications, licences, support of software, staff, requests to object storage, traffic to the internet and to your own sites, images, repositories and backups that components keep."
+      - "Hosted control planes need 74 nodes of their own. The API requests of their operators are not modelled: in a public report of 440 hosted clusters, API servers with 64 GiB ran out of memory. (B)"
+      - Up to 2.6 % of the cost rests on estimated prices.
+      - "Not in the cost: the workload clusters themselves; backups of etcd and of the object storage; logs of the workload clusters; load balancers and addresses of applications; licences; installation, migration and training; support of software; staff; requests to object storage; traffic to the internet and to your own sites; images, repositories and backups that components keep."
     restsOn:
       - "Prices: Azure (eastus2), on demand, as of 2023-08 to 2026-06-18, some undated"
       - "Control-plane machines per cluster: 0"
       - "Control planes without machines: hosted here by HyperShift"
       - "Infrastructure provider: Azure"
-    recommendation: "We recommend A: one management cluster, for 43,461 USD a month. It costs least. It has the fewest nodes to run. This is for 150 workload clusters with 900 machines. Fleet management survives the loss of a zone, but not of a management cluster or a region. B costs 2,587 USD a month more."
+    recommendation: "We recommend A: one management cluster, for 43,461 USD a month. It costs least until December 2029. It has the fewest virtual machines to run. This is for 150 workload clusters with 900 machines. Fleet management survives the loss of a zone, but not of a management cluster or a region. B costs 83,780 USD more until December 2029."
   failure:
     - Fleet management survives the loss of a zone, but not of a management cluster or a region.
     - No impact
     - 150 clusters down; restored from a backup
     - 150 clusters down; restored from a backup
   layouts:
-    - "One management cluster is enough: 43,461 USD a month. If region-1 fails, 150 workload clusters go down."
-    - This is the cheapest layout that works.
+    - One management cluster is enough for 150 clusters. If region-1 fails, 150 workload clusters go down.
+    - At 2,034,657 USD in all until December 2029, it is the cheapest layout that works.
   rollout: '150 clusters take 3 h to create. The bottleneck is the provider; next: the CPU (18 min) and the controllers as measured by Metal3 (14 min). An upgrade in 8 h means 22 clusters at once, with 22 surge machines. This assumes 10 machines at once, each in 2 min (2 min to 5 min), as published for Azure: set your own pace under "More".'
   steps:
     - "Management clusters in this plan: 1, shards in each: 1. Each shard needs its own set of controllers in its own namespace; CAPX cannot be sharded."
@@ -374,14 +534,14 @@
     - the page Limits says what breaks next
   limits: []
   books:
-    - '{"book":"onprem","month":{"low":9063.3,"plan":9818.5,"high":20015},"upfront":{"low":352800,"plan":382200,"high":779100},"threads":3328,"perThread":2.9503,"used":0.88,"payments":{"upfront":382200,"termMonths":60,"month":3448.6},"breakEven":null,"replaced":[],"unpriced":0}'
-    - '{"book":"aws","month":{"low":35513,"plan":38627,"high":78209},"upfront":{"low":0,"plan":0,"high":0},"threads":1188,"perThread":32.514,"used":null,"payments":{"upfront":0,"termMonths":12,"month":38627},"breakEven":{"months":11,"within":60,"utilisation":0.23105},"replaced":[],"unpriced":0}'
-    - '{"book":"gcp","month":{"low":27952,"plan":30405,"high":61620},"upfront":{"low":0,"plan":0,"high":0},"threads":1188,"perThread":25.593,"used":null,"payments":{"upfront":0,"termMonths":12,"month":30405},"breakEven":{"months":15,"within":60,"utilisation":0.29159},"replaced":[],"unpriced":0}'
-    - '{"book":"azure","month":{"low":39958,"plan":43461,"high":87970},"upfront":{"low":0,"plan":0,"high":0},"threads":1188,"perThread":36.583,"used":null,"payments":{"upfront":0,"termMonths":12,"month":43461},"breakEven":{"months":10,"within":60,"utilisation":0.19182},"replaced":[],"unpriced":0}'
+    - '{"book":"onprem","month":{"low":9063.3,"plan":9818.5,"high":20015},"upfront":{"low":352800,"plan":382200,"high":779100},"threads":3328,"perThread":2.9503,"payments":{"once":0,"upfront":382200,"termMonths":60,"month":3448.6},"unpriced":0}'
+    - '{"book":"aws","month":{"low":35513,"plan":38627,"high":78209},"upfront":{"low":0,"plan":0,"high":0},"threads":1188,"perThread":32.514,"payments":{"once":0,"upfront":0,"termMonths":12,"month":38627},"unpriced":0}'
+    - '{"book":"gcp","month":{"low":27952,"plan":30405,"high":61620},"upfront":{"low":0,"plan":0,"high":0},"threads":1188,"perThread":25.593,"payments":{"once":0,"upfront":0,"termMonths":12,"month":30405},"unpriced":0}'
+    - '{"book":"azure","month":{"low":39958,"plan":43461,"high":87970},"upfront":{"low":0,"plan":0,"high":0},"threads":1188,"perThread":36.583,"payments":{"once":0,"upfront":0,"termMonths":12,"month":43461},"unpriced":0}'
   commitments:
-    - '{"commitment":"on-demand","month":{"low":39958,"plan":43461,"high":87970},"year":{"low":479490,"plan":521530,"high":1055600},"upfront":{"low":0,"plan":0,"high":0},"saving":0,"savingShare":0,"shorterTerms":0}'
-    - '{"commitment":"1yr","month":{"low":25297,"plan":27512,"high":55630},"year":{"low":303570,"plan":330140,"high":667570},"upfront":{"low":283240,"plan":308140,"high":624330},"saving":15949,"savingShare":0.36698,"shorterTerms":0}'
-    - '{"commitment":"3yr","month":{"low":16808,"plan":18276,"high":36919},"year":{"low":201690,"plan":219310,"high":443020},"upfront":{"low":544090,"plan":591920,"high":1199400},"saving":25185,"savingShare":0.57949,"shorterTerms":0}'
+    - '{"commitment":"on-demand","month":{"low":39958,"plan":43461,"high":87970},"year":{"low":479490,"plan":521530,"high":1055600},"upfront":{"low":0,"plan":0,"high":0},"eachMonth":{"low":39958,"plan":43461,"high":87970},"saving":0,"savingShare":0}'
+    - '{"commitment":"1yr","month":{"low":25297,"plan":27512,"high":55630},"year":{"low":303570,"plan":330140,"high":667570},"upfront":{"low":283240,"plan":308140,"high":624330},"eachMonth":{"low":1694,"plan":1833.6,"high":3602.9},"saving":15949,"savingShare":0.36698}'
+    - '{"commitment":"3yr","month":{"low":16808,"plan":18276,"high":36919},"year":{"low":201690,"plan":219310,"high":443020},"upfront":{"low":544090,"plan":591920,"high":1199400},"eachMonth":{"low":1694,"plan":1833.6,"high":3602.9},"saving":25185,"savingShare":0.57949}'
   next: Next management cluster
-  workload: "A cluster of 6 nodes and 180 pods needs 1 API server for its requests, 3 DNS replicas and a /21 for its pods. Nearest limit: Pods of a node (soft limit), 38 % used."
+  workload: "A cluster of 6 nodes is far from any limit. With 180 pods it needs 1 API server for its requests, 3 DNS replicas and a /21 for its pods. Nearest limit: Pods of a node (soft limit), 38 % used."
 measured: 183 of 186 measured figures are within the model's range. 66 more were used to fit constants, and 27 are only shown.
