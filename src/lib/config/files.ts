@@ -61,6 +61,7 @@ const writers: Readonly<Record<PartName, Writer>> = {
     ...kubeadmPatches(context),
     schedulerFile(context),
     etcdMaintenance(context),
+    scriptFile("backup/snapshot.sh", context),
     manifestFile("backup/encryption.yaml", context)
   ]),
   priority: (context) => [apfFile(context)],

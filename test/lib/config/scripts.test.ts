@@ -294,7 +294,7 @@ test("backupFiles(snapshot.sh) saves a snapshot of etcd with its checksum, copie
   for (const day of [1, 2]) writeFileSync(join(here, `${hostname()}-2025010${day}T000000Z.db`), "old");
   const ETCDCTL = program("etcdctl-save", SAVE);
   const env = {ETCDCTL, FOLDER: here, KEEP: "1", UPLOAD: `cp FILE ${afar}/`};
-  const {status, stderr} = run("bash", [backupScript("snapshot.sh", {clusters: 60})], env);
+  const {status, stderr} = run("bash", [backupScript("snapshot.sh", {clusters: 60, etcdNodes: "own"})], env);
   expect([status, stderr]).toEqual([0, ""]);
   const kept = readdirSync(here);
   expect(kept).toHaveLength(2);
@@ -307,7 +307,7 @@ test("backupFiles(snapshot.sh) leaves the disk room where copies fail every day,
   mkdirSync(FOLDER);
   for (const day of [1, 2, 3]) writeFileSync(join(FOLDER, `${hostname()}-2025010${day}T000000Z.db`), "old");
   writeFileSync(join(FOLDER, "other-20250101T000000Z.db"), "of another member");
-  const script = backupScript("snapshot.sh", {clusters: 60});
+  const script = backupScript("snapshot.sh", {clusters: 60, etcdNodes: "own"});
   const env = {ETCDCTL: program("etcdctl-save", SAVE), FOLDER, KEEP: "2"};
   const failed = run("bash", [script], {...env, UPLOAD: "false FILE"});
   expect(failed.status).toBe(1);

@@ -184,11 +184,26 @@ test("variables.sh (every provider, NKP, the metrics of all) says of each variab
   for (const name of ["GCP_NETWORK_NAME=", "GCP_PROJECT=", "GCP_REGION="]) expect(gke).toContain(`export ${name}`);
 });
 
-test("up.sh (shards) fetches versions that exist, and installs no manager that would watch every namespace", () => {
-  const shards = {clusters: 400, machines: 9_000, provider: "aws", layout: "sharded"} as const;
-  expect(textOf(shards, "controllers/install-shards.sh")).toMatch(
-    /^controllers\/fetch-components\.sh v1\.\d+\.\d+ v2\.11\.\d+ /m
-  );
-  expect(textOf(shards, "up.sh")).toContain("\ncontrollers/install-shards.sh");
-  expect(textOf(shards, "variables.sh")).toContain("providers=(\n)");
+test("up.sh (shards) fetches releases that exist, and installs no manager that would watch every namespace", () => {
+  const fleet = prepared({clusters: 400, machines: 9_000, provider: "aws", layout: "sharded", shards: 2});
+  expect(fleet.run("./up.sh")).toMatchObject(done);
+  expect(fleet.calls(/clusterctl init|patch deployment/)).toEqual([]);
+  expect(fleet.calls(/ -k /).map((call) => call.split(" ").at(-1))).toEqual([
+    "shards/webhook-owner",
+    "shards/shard-1",
+    "shards/shard-2",
+    "controllers/beside"
+  ]);
+});
+
+test("up.sh (the metrics of all) makes two authorities once, for their owner alone and not for Git", () => {
+  const fleet = prepared({clusters: 300, provider: "vsphere", centraliseMetrics: true});
+  const keys = ["secrets/authority.key", "secrets/writers.key"];
+  const read = () => keys.map((key) => readFileSync(join(fleet.folder, key), "utf8"));
+  expect(fleet.run("./up.sh").status).toBe(0);
+  const made = read();
+  expect(fleet.run("./up.sh")).toMatchObject(done);
+  expect([read(), new Set(made).size]).toEqual([made, 2]);
+  expect(keys.map((key) => statSync(join(fleet.folder, key)).mode & 0o777)).toEqual([0o600, 0o600]);
+  expect(fleet.run(`git init -q && git check-ignore ${keys.join(" ")}`).stdout).toBe(`${keys.join("\n")}\n`);
 });

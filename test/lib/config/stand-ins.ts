@@ -37,9 +37,13 @@ const programs = {
   *"get secret etcd-snapshot") exit 1 ;;
   *"get deployment "*) [[ -e $state/providers ]] || refuse "no such Deployment"; if [[ $* == *.name* ]]; then echo manager; fi ;;
   *"patch deployment"*|*"rollout status"*|*"set env"*|*" wait "*|"create namespace"*|kustomize*) ;;
-  *"create secret generic"*) cat ;;
+  *"create secret tls"*) [[ -s \${7#*=} && -s \${8#*=} ]] || refuse "no certificate or no key" ;;
+  *"create secret generic"*/dev/stdin*) cat ;;
+  *"create secret generic"*|*"get secret metrics-client-tls"*) ;;
+  *"get service remote-write"*) echo 10.0.0.9 ;;
   *apply*"-f -"*) sed -n 's/^made //p' >"$state/new"; if ! grep -qsxFf "$state/new" "$state/clusters"; then cat "$state/new" >>"$state/clusters"; fi ;;
-  apply*) [[ -e $5 || $5 == https://* ]] || refuse "no file $5" ;;
+  "wait deployments"*) ;;
+  apply*) while [[ $1 != -[fk] ]]; do shift; done; [[ -e $2 || $2 == https://* ]] || refuse "no file $2" ;;
   *) refuse "unknown: $*" ;;
 esac`,
   clusterctl: `case "$*" in
@@ -50,6 +54,7 @@ esac`,
       echo "\${kind}Provider \${2%%:*}" >>"$state/providers"
       shift 2
     done ;;
+  "generate provider"*) [[ $4 != *:* || $4 =~ :v[0-9]+\\.[0-9]+\\.[0-9]+$ ]] || refuse "no release $4"; touch "$6" ;;
   *--list-variables|"generate cluster name-of-cluster"*) ;;
   "generate yaml --from"*) [[ -e $4 ]] || refuse "no file $4" ;;
   "generate cluster"*) [[ $4 != --from || -e $5 ]] || refuse "no file $5"; echo "made \${*: -1} $3" ;;
