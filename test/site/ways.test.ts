@@ -110,7 +110,7 @@ test("the file of a running cluster is dropped on the first page, which then spe
     },
     written(lines).replace("nodes 4 worker", "nodes 3 worker")
   );
-  const verdict = page.getByText(/^Your 6 nodes are big enough until/);
+  const verdict = page.getByText(/^Your 6 nodes carry your 140 clusters/);
   await verdict.waitFor();
   expect(await clusters(page).inputValue()).toBe("140");
   await page.getByRole("link", {name: "What to change"}).click();

@@ -42,7 +42,7 @@ test("stepLists(plan, tables) fills in the values of the plan", () => {
     "5 control-plane nodes of at least 16 vCPU and 64 GiB and 12 workers: 22 nodes, 360 vCPU and 1,360 GiB in all."
   );
   expect(textOf({clusters: 300, machines: 6_000, basis: "guide"}, "large-2/disks")).toContain(
-    "500 IOPS and a WAL fsync p99 below 5 ms, measured as etcd writes: in sequence"
+    "500 IOPS and a WAL fsync p99 below 5 ms, measured before etcd runs there, never beside it, and as it writes"
   );
   expect(textOf({clusters: 300, machines: 6_000, basis: "guide"}, "large-1/sharding")).toContain(
     "in this plan: 1, shards in each: 1."
