@@ -25,7 +25,7 @@ interface Dated {
 type RoomMonth = Room["months"][number];
 
 /** How wide the number of a step, the name of a level and a reason are, in pixels. */
-const [STEP, LABEL, REASON] = [34, 95, 125];
+const [STEP, LABEL, REASON] = [27, 95, 125];
 const day = (date: string) => new Date(`${date}T00:00:00Z`);
 /** As many steps as stand beside the chart. */
 const FIRST_STEPS = 6;
@@ -114,6 +114,7 @@ function roomPlot(
       tickSize: 0,
       tickFormat: formatNumber
     },
+    r: {type: "identity"},
     marks: [
       Plot.areaY(points, {x, y1: "clusters", y2: ({clusters, room}) => Math.max(clusters, room), fill: "var(--room)"}),
       Plot.areaY(points, {x, y1: floor, y2: ({clusters}) => Math.max(floor, clusters), fill: "var(--short)"}),
@@ -149,15 +150,8 @@ function roomPlot(
         strokeOpacity: 0.4,
         strokeWidth: 4
       }),
-      Plot.text(numbers, {
-        ...lane,
-        x,
-        text: "text",
-        fill: "var(--bg)",
-        stroke: "var(--accent)",
-        strokeWidth: 13,
-        fontWeight: 700
-      })
+      Plot.dot(numbers, {...lane, x, r: ({text}) => (text.length > 1 ? 13 : 10), fill: "var(--accent)"}),
+      Plot.text(numbers, {...lane, x, text: "text", fill: "var(--bg)", fontSize: 11, fontWeight: 700})
     ]
   };
 }
