@@ -41,6 +41,7 @@ document.querySelector("input").oninput = ({target}) => requestAnimationFrame(()
 </script>`;
 /** With many management clusters in five regions a page has most to do. */
 const fleet = "?clusters=15000&machines=100000&regions=a,b,c,d,e";
+const largest = "?clusters=15000&regions=a,b,c,d,e,f,g,h,i,j";
 
 const {against} = parseArgs({options: {against: {type: "string"}}}).values;
 const roots = [".", ...(against ? [checkout(against)] : [])];
@@ -165,7 +166,23 @@ script  JavaScript in kB gzip (350 with charts, 230 without)
       console.log(`not measured: ${name}, ${(error as Error).message.split("\n")[0]}`);
     }
   }
+  const times: number[] = [];
+  for (let round = 0; round < 5; round++) times.push(await answered(browser, site + largest));
+  console.log(`\n${median(times)?.toFixed(0)} ms until the first page has its answer for ${largest} (1,000)`);
   await browser.close();
+}
+
+/** From the request for a page until its heading has the answer, in ms, with the CPU slowed. */
+async function answered(browser: Browser, address: string): Promise<number> {
+  const page = await browser.newPage({viewport: {width: 1440, height: 900}});
+  await (await page.context().newCDPSession(page)).send("Emulation.setCPUThrottlingRate", {rate: SLOWED});
+  await page.addInitScript(`new MutationObserver(() => {
+    if (/[0-9]/.test(document.querySelector("h1")?.textContent)) window.answered ??= performance.now();
+  }).observe(document, {childList: true, subtree: true})`);
+  await page.goto(address);
+  const ms = await (await page.waitForFunction("window.answered", null, {polling: 500})).jsonValue();
+  await page.close();
+  return Number(ms);
 }
 
 interface Steps {

@@ -1,11 +1,15 @@
 import type {Catalog} from "../lib/catalog/tables.js";
+import {formatGrowth, parseGrowth} from "../lib/growth/input.js";
 import type {Answers, Question, RiskSetting, Subject} from "../lib/risk/questions.js";
 import {type RiskService, riskService} from "../lib/risk/service.js";
+import {parseLink} from "../lib/scenario/link.js";
+import {bookOfScenario} from "../lib/scenario/scenario.js";
 import {messageOf} from "../lib/text/parse.js";
 
-/** Once where the tables are, then questions. */
+/** Once where the tables are; then questions, or the link of which the first question will be. */
 export type ToDraws =
   | {readonly catalog: string; readonly books: Readonly<Record<string, string>>}
+  | {readonly link: string; readonly today: string}
   | {readonly id: number; readonly setting: RiskSetting; readonly question: Question};
 
 export type FromDraws =
@@ -13,13 +17,16 @@ export type FromDraws =
   | {readonly id: number; readonly problem: string};
 
 let service: RiskService | undefined;
+let catalog: Promise<Catalog> | undefined;
 
 addEventListener("message", async ({data}: MessageEvent<ToDraws>) => {
   if ("catalog" in data) {
     const tables = load<Catalog>(data.catalog);
+    catalog = tables;
     service = riskService({catalog: () => tables, book: (id) => load(data.books[id] ?? "")});
     return;
   }
+  if ("link" in data) return beginWith(data.link, data.today).catch(() => {}); // the question will say what is wrong
   const {id, setting, question} = data;
   const tell = (said: FromDraws) => postMessage(said);
   try {
@@ -29,6 +36,14 @@ addEventListener("message", async ({data}: MessageEvent<ToDraws>) => {
     tell({id, problem: messageOf(error)});
   }
 });
+
+/** The service keeps what it has worked out for the last fleet. */
+async function beginWith(link: string, today: string): Promise<void> {
+  if (!catalog) return;
+  const {input} = parseLink(link, await catalog);
+  const growth = formatGrowth(parseGrowth(link).input);
+  await service?.answer({input, uncertainty: "", book: {id: bookOfScenario(input)}}, {about: "answer", growth, today});
+}
 
 /** @throws Error where it cannot be loaded */
 async function load<Tables>(address: string): Promise<Tables> {

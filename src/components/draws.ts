@@ -56,6 +56,12 @@ export function overview<S extends "answer" | "overview" | "money">(
   return ask(planner, input, {about, growth, today}) as Promise<Answers[S]>;
 }
 
+/** Has the first page's answer worked out for its address while the page itself still starts. */
+export function beginAnswer(): void {
+  planner ??= open();
+  planner.postMessage({link: location.search, today: new Date().toISOString().slice(0, 10)} satisfies ToDraws);
+}
+
 /** The same years in every layout: in a worker of their own, so that no other answer waits for them. */
 export function layouts(input: ScenarioInput, growth: string, today: string): Promise<Answers["layouts"]> {
   comparer ??= open();

@@ -108,7 +108,7 @@ function askedOf(tier: TierId, of: Amount, {platform, bill}: Plan, standing: Rea
 
 function onMachines(tier: TierId, of: Amount, used: number, isShort: boolean, planned: Plan, catalog: Catalog): Gauge {
   const [machines, resource] = [say(catalog, `machines/${tier}`), say(catalog, `own-hosts/${of}`)];
-  const words = {machines, resource, percent: planned.scenario.headroomPercent};
+  const words = {machines, resource, percent: tier === "platform" && planned.scenario.headroomPercent};
   return {
     id: `machines/${tier}`,
     part: of,
@@ -165,13 +165,22 @@ export function nodeGauges({scenario}: Plan, nodes: readonly OwnNodes[], catalog
  */
 export function limitGauges({limits, management, scenario}: Plan, catalog: Catalog, isAsItRuns = false): Gauge[] {
   return limits.flatMap(({id, label, of, noun, by, unit, demand: used, usable, capacity, withoutFlags}): Gauge[] => {
-    if (limitRowOf(id, catalog).mend === "flags") return [];
+    const {mend} = limitRowOf(id, catalog);
+    if (mend === "flags") return [];
     const quota = isAsItRuns && id === "etcd-db" && scenario.ownNodes.etcdQuotaGiB;
     const alarm = quota && withoutFlags && withoutFlags.capacity < usable && withoutFlags.capacity;
     const percent = usable < capacity && Math.round((100 * usable) / capacity);
     const isNamed = of !== "" && noun.includes(of); // such as "Machine objects"
     const names = {name: isNamed ? noun : label, thing: isNamed ? noun : lowerFirst(label)};
-    const words = {...names, by, capacity: toThreeDigits(capacity), percent, quota, several: management.clusters > 1};
+    const words = {
+      ...names,
+      by,
+      capacity: toThreeDigits(capacity),
+      percent,
+      quota,
+      several: management.clusters > 1,
+      isFull: mend === "clusters"
+    };
     const isCounted = isNamed || !/^[MG]i?B$|^cores$/.test(unit);
     const use = {unit: isCounted ? "" : unit, used, capacity: alarm || usable, isShort: used > (alarm || usable)};
     return [{id, part: "", kind: alarm ? "quota" : "limit", words, ...use}];

@@ -9,7 +9,7 @@ import type {Plan} from "../plan/plan.js";
 import {extraCosts, type RollUp} from "../plan/roll-up.js";
 import {dateText} from "./dates.js";
 import type {GrowthMonth} from "./inventory.js";
-import {type Payment, paymentRows} from "./purchases.js";
+import {type GrowthPurchase, type Payment, paymentRows} from "./purchases.js";
 
 /**
  * What is paid for a growing fleet from its start to the day that is looked ahead to, in USD: `atStart + allMonths + later`
@@ -40,10 +40,16 @@ export interface Money {
   readonly servers: number;
   readonly isOnHosts: boolean;
   readonly lacksLicences: boolean;
+  /** What of `later` has to be ordered at once, since it takes months to come. */
+  readonly orderedAtOnce: number;
 }
 
 /** @param payments the start first; none without prices */
-export function moneyOf(months: readonly GrowthMonth[], payments: readonly Payment[]): Money | undefined {
+export function moneyOf(
+  months: readonly GrowthMonth[],
+  payments: readonly Payment[],
+  due: readonly GrowthPurchase[] = []
+): Money | undefined {
   const [start, ...years] = payments;
   const [first, last] = [months[0], months.at(-1)];
   if (!start || !first?.paid || !first.plan.cost || !last?.paid) return undefined;
@@ -62,7 +68,8 @@ export function moneyOf(months: readonly GrowthMonth[], payments: readonly Payme
     toClusters: last.fleet.clusters === first.fleet.clusters ? null : last.fleet.clusters,
     servers: sum(first.begun, ({family, units}) => (family === "hosts" ? units : 0)),
     isOnHosts: first.plan.scenario.priceBook === "onprem",
-    lacksLicences: licencesOf(first.plan.cost) === null
+    lacksLicences: licencesOf(first.plan.cost) === null,
+    orderedAtOnce: Math.round(100 * sum(due, ({upfront}) => upfront)) / 100
   };
 }
 
@@ -79,6 +86,7 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
     hasTerms: !money.isOnHosts && money.atStart > money.ownAtStart,
     lastMonth: whole("lastMonth") !== whole("eachMonth") && whole("lastMonth"),
     later: whole("later"),
+    orderedAtOnce: Math.round(money.orderedAtOnce),
     budget: budget !== "awaited" && budget
   };
   const row = (id: string, usd: number, ...more: string[]) => ({

@@ -19,7 +19,7 @@ import {type GrowthAhead, growthOf} from "./growth.js";
 import {purchaseWords} from "./headline.js";
 import type {GrowthMonth} from "./inventory.js";
 import type {Money} from "./money.js";
-import {dueDate, type GrowthPurchase} from "./purchases.js";
+import {dueDate, type GrowthPurchase, isDueNow} from "./purchases.js";
 import {roomAhead} from "./room.js";
 import {roomOf, type Shortage} from "./room-ends.js";
 
@@ -215,9 +215,8 @@ export function actionText({what, why, ...action}: Action, today: string): strin
   return `${whenWords(action, today)}: ${what} (${why})`;
 }
 
-/** What is due within a month is due now. */
 export function whenWords({date}: Pick<Action, "date">, today: string): string {
-  return date <= addMonths(today, 1) ? "Now" : `By ${dateText(date)}`;
+  return isDueNow(date, today) ? "Now" : `By ${dateText(date)}`;
 }
 
 /** For what takes no time to get. */
@@ -273,7 +272,8 @@ function bought(purchase: GrowthPurchase, ahead: GrowthAhead, shortages: readonl
   const isForManagement = first?.kind === "management" && first.clusters >= (own?.clusters ?? 0);
   const words = {clusters: fleet.clusters, date: dateText(fleet.date), isKnown: hasKnownHosts(growth.scenario)};
   const task = (kind: "order" | "reserve", what: string, shortage?: Shortage): Task => {
-    const id = shortage || !month ? kind : "renewal";
+    const isWithFirst = month > 0 && kind === "order" && hosts.length > 0 && isDueNow(purchase.orderBy, growth.today);
+    const id = isWithFirst ? "with-first" : shortage || !month ? kind : "renewal";
     return {kind, id, at: purchase, words: {...words, what}, shortage, path: pathAt(month)};
   };
   const shortage = isForManagement ? first : own;

@@ -65,7 +65,7 @@ export function nodeChanges(plan: Plan, limits: readonly Limit[], catalog: Catal
         ? (["nodes", Math.floor(Math.max(1, own.nodes - 1) * times) + 2] as const)
         : ([of, Math.ceil((own[of] * (Math.floor(2 * times) + 1)) / 2)] as const);
     const needed = changes.get(own.role)?.needed ?? own;
-    const why = say(catalog, "nodes/tight", {use: limitUsed(limit)});
+    const why = say(catalog, "nodes/tight", {use: limitUsed(limit), share: formatPercent(limit.utilisation)});
     if (least > needed[key]) changes.set(own.role, {own, needed: {...needed, [key]: least}, why});
   }
   return Array.from(changes.values(), ({own, needed, why}) => ({needed, what: nodesWords(own, needed, catalog), why}));

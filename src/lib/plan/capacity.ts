@@ -112,7 +112,7 @@ export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalo
       const asked = amountAsked(scenario, hardware, lack, catalog);
       const all = asked(clusters);
       const isShort = all > asked(1) || over.some(({id}) => id === lack.limit); // no plan has less
-      return {size: Math.max(own[lack.of], Math.ceil(all / own.nodes)), count: isShort ? all / own[lack.of] : 0};
+      return {size: byHalves(own[lack.of], all / own.nodes), count: isShort ? all / own[lack.of] : 0};
     });
     const count = Math.ceil(Math.max(...sizes.map((one) => one.count)));
     if (count <= own.nodes) return [];
@@ -128,6 +128,9 @@ export function nodesWords(own: OwnNodes, needed: OwnNodes, catalog: Catalog): s
   const from = `${own.vcpu} vCPU and ${own.memoryGiB} GiB`;
   return say(catalog, `nodes/${own.role}`, {...needed, from, more: needed.nodes - own.nodes, isMore: own.nodes > 0});
 }
+
+/** Nodes grow by halves of what they have: nobody enlarges them by a GiB. */
+const byHalves = (own: number, needed: number) => Math.ceil((own * Math.max(2, Math.ceil((2 * needed) / own))) / 2);
 
 const usualWorker = {vcpu: "worker-vcpu", memoryGiB: "worker-memory"} as const;
 

@@ -12,7 +12,7 @@ import {ownNodes} from "../sizing/hardware.js";
 import {type DedicatedTier, dedicatedFields, shareOfWorker} from "../sizing/node-sizes.js";
 import type {Fillings} from "../text/fill.js";
 import {formatNumber, formatPercent} from "../text/format.js";
-import {hardwareOf, largestManaged, type Plan, plan} from "./plan.js";
+import {hardwareOf, isRunByCloud, largestManaged, type Plan, plan} from "./plan.js";
 import {type RollUp, rollUpByGroup} from "./roll-up.js";
 
 /** A tier that people look for in a bill: with what it takes, or, where it is off, with what it would add. */
@@ -130,6 +130,7 @@ function choiceOf(id: TierRow["id"], isOn: boolean, planned: Plan, catalog: Cata
     input
   });
   if (id === "etcd" || id === "observability" || id === "controllers") {
+    if (isRunByCloud({role: id}, planned)) return why("managed");
     if (scenario.basis !== "demand") return why("guide");
     const field = dedicatedFields[id];
     const input = isOn ? null : {[field]: "own"};

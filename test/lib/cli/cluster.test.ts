@@ -23,7 +23,7 @@ test("headroom plan --cluster says what is typed otherwise, and whether the node
   expect(await said(lines, "--clusters", "200")).toEqual([
     "--cluster mine.txt: Workload clusters: 140 there, 200 in this plan",
     "--cluster mine.txt: could not be read there: use",
-    expect.stringMatching(/^etcd takes .* of its quota: raise it now[.] Your 7 nodes are /) // 70 % with 140
+    expect.stringMatching(/^etcd takes .* of its quota: see to that first[.] Your 7 nodes are /) // 70 % with 140
   ]);
 });
 

@@ -31,7 +31,9 @@ test("judgeCluster(own, plan) says whether the nodes are enough, and first how t
   ]);
   const small = judged(["database 1.5e+09", "database 2.0e+09"], [/worker 8 32780988Ki/, "worker 1 2000000Ki"]);
   expect(small.enough).toBe(false);
-  expect(small.sentence).toMatch(/^etcd takes 93 % of its quota: raise it now[.] Your 7 nodes are too small for 140/);
+  expect(small.sentence).toMatch(
+    /^etcd takes 93 % of its quota: see to that first[.] Your 7 nodes are too small for 140/
+  );
 });
 
 test("judgeCluster(own, plan) defragments an etcd that has the largest quota already", () => {

@@ -71,7 +71,7 @@ const measuredAs = (line: string, by: string) =>
 
 test("nodesVerdict(plan) says first that etcd's quota is nearly full", () => {
   const {sentence} = nodesVerdict(measuredAs("database 1.5e+09", "database 2.0e+09"), catalog);
-  expect(sentence).toMatch(/^etcd takes 93 % of its quota: raise it now[.] Your 7 nodes are big enough/); // 2.0 / 2.147
+  expect(sentence).toMatch(/^etcd takes 93 % of its quota: see to that first[.] Your 7 nodes are big enough/); // 2.0 / 2.147
   expect(nodesVerdict(measuredAs("", ""), catalog).sentence).toMatch(/^Your 7 nodes/); // 70 %
 });
 
