@@ -36,9 +36,10 @@
           servers: 0
           isOnHosts: true
           lacksLicences: true
+          orderedAtOnce: 0
         actions:
           - "Now: Reserve 44 vCPU, 176 GiB of memory and 1 TB of disk (for 60 clusters, and enough until December 2029)"
-          - "By April 2027: Upgrade CAPX v1.10 (Cluster API v1.16 of April 2027 drops its contract, v1beta1)"
+          - "By April 2027: Replace CAPX v1.10 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
         lasts: at 481 clusters
         next: Next management cluster
         obstacle: ""
@@ -67,9 +68,10 @@
           servers: 0
           isOnHosts: true
           lacksLicences: true
+          orderedAtOnce: 0
         actions:
           - "Now: Reserve 88 vCPU, 352 GiB of memory and 2.1 TB of disk (for 60 clusters, and enough until December 2029)"
-          - "By April 2027: Upgrade CAPX v1.10 (Cluster API v1.16 of April 2027 drops its contract, v1beta1)"
+          - "By April 2027: Replace CAPX v1.10 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
         lasts: at 962 clusters
         next: Outgrown
         obstacle: ""
@@ -201,14 +203,15 @@
           servers: 0
           isOnHosts: false
           lacksLicences: true
+          orderedAtOnce: 0
         actions:
           - "Now: Start 8 × m6a.2xlarge and 6 × m6a.xlarge (for 700 clusters)"
           - "Now: Ask for larger quotas (Ask AWS in us-east-1 for 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways in each zone, 607 Network Load Balancers, 52 DescribeInstances calls a second, 12,114 network interfaces and 3,035 security groups, if you have not done so yet. Other regions need their own.)"
           - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 736 clusters)"
-          - "By April 2027: Upgrade CAPA v2.11 (Cluster API v1.16 of April 2027 drops its contract, v1beta1)"
+          - "By April 2027: Replace CAPA v2.11 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
           - "By May 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in May 2027, beyond 750 clusters)"
-          - "By September 2028: Set up 2 more management clusters in us-east-1 and eu-west-1 (80 % of the limit on Machine objects is reached in September 2028, beyond 961 clusters)"
-          - "By September 2028: Order 12 × m6a.xlarge and 6 × m6a.2xlarge in place of 6 × r6i.xlarge (80 % of the limit on Machine objects is reached in September 2028, beyond 961 clusters)"
+          - "By September 2028: Set up 2 more management clusters in us-east-1 and eu-west-1 (the management clusters are full (Machine objects) in September 2028, beyond 961 clusters)"
+          - "By September 2028: Order 12 × m6a.xlarge and 6 × m6a.2xlarge in place of 6 × r6i.xlarge (the management clusters are full (Machine objects) in September 2028, beyond 961 clusters)"
         lasts: at 962 clusters
         next: Next management cluster
         obstacle: ""
@@ -237,20 +240,22 @@
           servers: 0
           isOnHosts: false
           lacksLicences: true
+          orderedAtOnce: 0
         actions:
           - "Now: Start 8 × m6a.2xlarge and 6 × m6a.xlarge (for 700 clusters)"
           - "Now: Ask for larger quotas (Ask AWS in us-east-1 for 1,824 Elastic IPs, 609 VPCs, 608 NAT gateways in each zone, 608 Network Load Balancers, 52 DescribeInstances calls a second, 12,130 network interfaces and 3,040 security groups, if you have not done so yet. Other regions need their own.)"
           - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 736 clusters)"
-          - "By April 2027: Upgrade CAPA v2.11 (Cluster API v1.16 of April 2027 drops its contract, v1beta1)"
+          - "By April 2027: Replace CAPA v2.11 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
           - "By May 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in May 2027, beyond 750 clusters)"
-          - "By September 2028: Set up 1 more management cluster in us-east-1 (80 % of the limit on Machine objects is reached in September 2028, beyond 961 clusters)"
-          - "By September 2028: Order 3 × r6i.xlarge and 11 × m6a.2xlarge (80 % of the limit on Machine objects is reached in September 2028, beyond 961 clusters)"
+          - "By September 2028: Set up 1 more management cluster in us-east-1 (the management clusters are full (Machine objects) in September 2028, beyond 961 clusters)"
+          - "By September 2028: Order 3 × r6i.xlarge and 11 × m6a.2xlarge (the management clusters are full (Machine objects) in September 2028, beyond 961 clusters)"
         lasts: at 962 clusters
         next: Next management cluster
         obstacle: ""
     unknowns:
       - This layout manages everything from us-east-1; eu-west-1 has no management cluster, and the clusters there are managed remotely. (B)
       - Up to 10 % of the cost rests on estimated prices.
+      - With its control plane on EKS the first option would cost − 761 USD a month.
       - "Not in the cost: the workload clusters themselves; backups of etcd and of the object storage; logs of the workload clusters; load balancers and addresses of applications; licences; installation, migration and training; support of software; staff; requests to object storage; traffic to the internet and to your own sites; images, repositories and backups that components keep."
     restsOn:
       - "Prices: AWS (us-east-1 and eu-west-1), on demand, as of 2024-07-01 to 2026-07-20, some undated"
@@ -369,6 +374,7 @@
           servers: 0
           isOnHosts: false
           lacksLicences: true
+          orderedAtOnce: 0
         actions:
           - "Now: Start 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5 (for 150 clusters)"
           - "Now: Ask for larger quotas (Ask Azure for 520 public IP addresses. Use more than one subscription: 2 with 200 route tables each, if you have not done so yet.)"
@@ -376,7 +382,7 @@
           - "By February 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2027, beyond 153 clusters)"
           - "By March 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in March 2027, beyond 155 clusters)"
           - "By April 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in April 2027, beyond 157 clusters)"
-          - "By April 2027: Upgrade CAPZ v1.26 (Cluster API v1.16 of April 2027 drops its contract, v1beta1)"
+          - "By April 2027: Replace CAPZ v1.26 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
           - "By May 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in May 2027, beyond 160 clusters)"
           - "By June 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2027, beyond 162 clusters)"
           - "By July 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2027, beyond 164 clusters)"
@@ -435,13 +441,14 @@
           servers: 0
           isOnHosts: false
           lacksLicences: true
+          orderedAtOnce: 0
         actions:
           - "Now: Start 74 × Standard_D16s_v5, 6 × Standard_D8s_v5 and 6 × Standard_D4s_v5 (for 150 clusters)"
           - "Now: Ask for larger quotas (Ask Azure for 522 public IP addresses. Use more than one subscription: 2 with 200 route tables each, if you have not done so yet.)"
           - "By February 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2027, beyond 152 clusters)"
           - "By March 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in March 2027, beyond 156 clusters)"
           - "By April 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in April 2027, beyond 157 clusters)"
-          - "By April 2027: Upgrade CAPZ v1.26 (Cluster API v1.16 of April 2027 drops its contract, v1beta1)"
+          - "By April 2027: Replace CAPZ v1.26 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
           - "By June 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2027, beyond 162 clusters)"
           - "By July 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2027, beyond 166 clusters)"
           - "By August 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2027, beyond 167 clusters)"
@@ -478,6 +485,7 @@
       - "Hosted control planes need 72 nodes of their own. The API requests of their operators are not modelled: in a public report of 440 hosted clusters, API servers with 64 GiB ran out of memory. (A)"
       - "Hosted control planes need 74 nodes of their own. The API requests of their operators are not modelled: in a public report of 440 hosted clusters, API servers with 64 GiB ran out of memory. (B)"
       - Up to 2.6 % of the cost rests on estimated prices.
+      - With its control plane on AKS the first option would cost − 417 USD a month.
       - "Not in the cost: the workload clusters themselves; backups of etcd and of the object storage; logs of the workload clusters; load balancers and addresses of applications; licences; installation, migration and training; support of software; staff; requests to object storage; traffic to the internet and to your own sites; images, repositories and backups that components keep."
     restsOn:
       - "Prices: Azure (eastus2), on demand, as of 2023-08 to 2026-06-18, some undated"
