@@ -117,7 +117,7 @@ test("headroom serve opens the workbook, nothing beside it, and says when the po
         .first()
         .inputValue()
     ).toBe("140");
-    expect([await headlineOf(page), problems]).toEqual([expect.stringContaining("virtual machines"), []]);
+    expect([await headlineOf(page), problems]).toEqual([expect.stringContaining("140 clusters take"), []]);
     await page.context().close();
     for (const path of ["/..%2fpackage.json", "/%2e%2e/%2e%2e/package.json", "/%", "/none"])
       expect([path, (await fetch(address.origin + path)).status]).toEqual([path, 404]);

@@ -25,7 +25,7 @@ const KEY = /^["']?([^\s"':{}[\]]+)["']?:(?:\s+(.*))?$/;
 const NOTHING = new Map<string, Line>();
 
 /** A list of more lines than these has whole objects, and no arguments whose container is named behind them. */
-const LONG_LIST = 10_000;
+const LONG_LIST = 2_000;
 
 /**
  * The lines of a text, a document or an item of a long list at a time, so that a large text is never there as a whole.
@@ -132,25 +132,39 @@ const DEEPEST = 64;
 
 /** The lines of a text. Of Markdown only those of its blocks of code, as its prose tells of flags and sets none. */
 function* codeOf(text: string): Generator<string> {
+  if (/^\s*(?:\[\s*)*[[{]\s*"/.test(text) && !/[\r\n]/.test(text.trim())) return yield* jsonLines(text);
   const fence = /^(?:```|~~~)/m;
   let isCode = !fence.test(text);
-  for (const [, line = ""] of spread(text).matchAll(/([^\r\n]*)(?:\r\n?|\n|$)/g)) {
+  for (const [, line = ""] of text.matchAll(/([^\r\n]*)(?:\r\n?|\n|$)/g)) {
     const isFence = fence.test(line);
     if (isFence) isCode = !isCode;
     yield isCode && !isFence ? line.replaceAll("\t", "  ") : "";
   }
 }
 
-/** JSON that stands on one line is put on many. */
-function spread(text: string): string {
-  const json = /^\s*[[{].*[\]}]\s*$/.test(text) ? parsed(text, (value) => JSON.stringify(value, null, 2)) : undefined;
-  return typeof json === "string" ? json : text;
+const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[^\s"[\]{},:]+|\S/g;
+
+/** JSON that stands on one line, as it stands on many; it is never parsed as a whole, which takes twenty times its size. */
+function* jsonLines(text: string): Generator<string> {
+  let [line, depth] = ["", 0];
+  const indented = () => "  ".repeat(Math.min(DEEPEST, Math.max(0, depth))) + line;
+  for (const [token] of text.matchAll(JSON_TOKEN)) {
+    if (token === "}" || token === "]") {
+      if (line) yield indented();
+      [line, depth] = ["", depth - 1];
+    }
+    line += token === ":" ? ": " : token.includes("\\u") ? JSON.stringify(parsed(token) ?? "") : token;
+    if (token !== "{" && token !== "[" && token !== ",") continue;
+    yield indented();
+    [line, depth] = ["", depth + Number(token !== ",")];
+  }
+  yield indented();
 }
 
-/** What a text of JSON holds, or what is made of that; undefined where it is none, or too deep. */
-function parsed(json: string, made = (value: unknown) => value): unknown {
+/** What a text of JSON holds; undefined where it is none. */
+function parsed(json: string): unknown {
   try {
-    return made(JSON.parse(json));
+    return JSON.parse(json);
   } catch {
     return undefined;
   }
