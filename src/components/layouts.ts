@@ -14,6 +14,7 @@ const MOST_DRAWN = 6;
  * @param growth as a link has it
  */
 export async function layoutsTable(input: ScenarioInput, growth: string, today: string): Promise<HTMLElement> {
+  document.querySelector(".layouts")?.setAttribute("aria-busy", "true"); // it is of the fleet before
   return sideBySide(await layouts(input, growth, today));
 }
 

@@ -70,7 +70,7 @@ export function lastPlan(catalog: Catalog): HTMLElement | string {
   if (location.search || !last) return "";
   const opened = parseStoredLink(last, catalog);
   const {name, clusters} = completeScenario(opened.input, catalog);
-  return html`<button type="button" onclick=${() => page?.load(opened, "Your last plan.")}>Go on with ${name || formatCount(clusters, "clusters")}</button>`;
+  return html`<button type="button" onclick=${() => page?.load(opened, "Your last plan.")}>Back to your last plan: ${name || formatCount(clusters, "clusters")}</button>`;
 }
 
 /** A button that changes the scenario of the page. */

@@ -119,7 +119,7 @@ test("plans that an older version kept in the browser open as they were, and say
   const saved = JSON.stringify({schema: "headroom.saved/1", scenarios: [{name: "Fleet", query}]});
   await page.evaluate((kept) => Object.assign(localStorage, kept), {"headroom.last": query, "headroom.saved": saved});
   await open(page, new URL("..", page.url()).href);
-  await button(page, "Go on with Fleet").click();
+  await button(page, "Back to your last plan: Fleet").click();
   expect(await page.locator(".link-message").textContent()).toMatch(
     /has the prices of Azure.*made before 22 December 2026/
   );

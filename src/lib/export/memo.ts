@@ -20,7 +20,7 @@ export function optionRows(options: readonly MemoOption[]): OptionRow[] {
     ...(options.some(({obstacle}) => obstacle)
       ? [{name: "Can be built", of: ({obstacle}: MemoOption) => obstacle || "yes"}]
       : []),
-    {name: "Buy", of: ({plan: {bought}}) => (bought ? orderWords(bought) : "loading")},
+    {name: "Buy", of: ({plan: {bought}, money}) => (bought ? orderWords(bought) + forGrowth(money) : "loading")},
     ...paidRows(options),
     ...failureScopes.map((scope) => ({
       name: `If ${scopeWords[scope]} fails`,
@@ -76,3 +76,5 @@ export function memoCells(
 export function memoCsv(cells: readonly (readonly Cell[])[]): string {
   return `${BYTE_ORDER_MARK}${cells.map(formatCsvLine).join("")}`;
 }
+
+const forGrowth = (money: MemoOption["money"]) => (money?.forGrowth ? `, and ${money.forGrowth} for growth` : "");

@@ -163,7 +163,7 @@ export function survivedSentence(failure: Pick<Failure, "rows">, catalog: Catalo
   }
   const beyond = worst
     .filter(limitsExceeded)
-    .map((row) => say(catalog, "survives/beyond", {scope: scopeWords[row.scope], limits: row.limitsPassed}));
+    .map((row) => say(catalog, "survives/beyond", {scope: scopeWords[row.scope], limits: row.exceeds.join("; ")}));
   return [say(catalog, `survives/${lost.yes.length ? "yes" : lost.more.length ? "more" : "no"}`, lost), ...beyond].join(
     " "
   );

@@ -4,12 +4,11 @@ import {inWholeUsd, licencesOf, paidOnce} from "../cost/cost.js";
 import {fixedRange} from "../model/estimates.js";
 import {say} from "../model/say.js";
 import {sumOfCents} from "../model/sums.js";
-import {isOnExistingHosts} from "../plan/headline.js";
 import type {Plan} from "../plan/plan.js";
 import {extraCosts, type RollUp} from "../plan/roll-up.js";
 import {dateText} from "./dates.js";
 import type {GrowthMonth} from "./inventory.js";
-import {type GrowthPurchase, type Payment, paymentRows} from "./purchases.js";
+import {type Payment, paymentRows} from "./purchases.js";
 
 /**
  * What is paid for a growing fleet from its start to the day that is looked ahead to, in USD: `atStart + allMonths + later`
@@ -40,15 +39,15 @@ export interface Money {
   readonly servers: number;
   readonly isOnHosts: boolean;
   readonly lacksLicences: boolean;
-  /** What of `later` has to be ordered at once, since it takes months to come. */
-  readonly orderedAtOnce: number;
+  /** Those of the servers that a later month needs, before a later order could come. */
+  readonly forGrowth: number;
 }
 
 /** @param payments the start first; none without prices */
 export function moneyOf(
   months: readonly GrowthMonth[],
   payments: readonly Payment[],
-  due: readonly GrowthPurchase[] = []
+  due: readonly GrowthMonth[] = []
 ): Money | undefined {
   const [start, ...years] = payments;
   const [first, last] = [months[0], months.at(-1)];
@@ -66,12 +65,14 @@ export function moneyOf(
     until: last.fleet.date,
     months: months.length - 1,
     toClusters: last.fleet.clusters === first.fleet.clusters ? null : last.fleet.clusters,
-    servers: sum(first.begun, ({family, units}) => (family === "hosts" ? units : 0)),
+    servers: serversOf(first),
     isOnHosts: first.plan.scenario.priceBook === "onprem",
     lacksLicences: licencesOf(first.plan.cost) === null,
-    orderedAtOnce: Math.round(100 * sum(due, ({upfront}) => upfront)) / 100
+    forGrowth: sum(due, serversOf)
   };
 }
+
+const serversOf = ({begun}: GrowthMonth) => sum(begun, ({family, units}) => (family === "hosts" ? units : 0));
 
 /** The three figures in whole USD, as every page and file has them. */
 export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, budget?: number | "awaited") {
@@ -86,7 +87,6 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
     hasTerms: !money.isOnHosts && money.atStart > money.ownAtStart,
     lastMonth: whole("lastMonth") !== whole("eachMonth") && whole("lastMonth"),
     later: whole("later"),
-    orderedAtOnce: Math.round(money.orderedAtOnce),
     budget: budget !== "awaited" && budget
   };
   const row = (id: string, usd: number, ...more: string[]) => ({
@@ -120,9 +120,9 @@ export function paidByYear(payments: readonly Payment[]) {
   });
 }
 
-/** USD of the start for hosts that join those that are there, of which a plan's own cost knows nothing. */
+/** USD of the start for hosts that join those that are there or that growth needs at once, of which a plan's own cost knows nothing. */
 export function forAddedHosts({cost}: Pick<Plan, "cost">, money: Money | undefined): number {
-  return money && cost && isOnExistingHosts(cost) ? sumOfCents.apply(money.atStart, -cost.upfront.plan) : 0;
+  return money && cost?.priceBook === "onprem" ? sumOfCents.apply(money.atStart, -cost.upfront.plan) : 0;
 }
 
 /**
@@ -142,7 +142,16 @@ export function paidParts(plan: Plan, sums: readonly RollUp[], money?: Money) {
       eachMonth: month,
       paths: [path.replace(/month$/, "upfront"), path]
     })),
-    ...(added ? [{name: "Hosts that you add", atStart: fixedRange(added), eachMonth: null, paths: []}] : [])
+    ...(added
+      ? [
+          {
+            name: money?.forGrowth ? "Servers that growth needs at once" : "Hosts that you add",
+            atStart: fixedRange(added),
+            eachMonth: null,
+            paths: []
+          }
+        ]
+      : [])
   ];
   const [starts, months] = (["atStart", "eachMonth"] as const).map((key) =>
     inWholeUsd(parts.map((part) => part[key]?.plan ?? 0))

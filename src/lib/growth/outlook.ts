@@ -193,7 +193,11 @@ export function actionsOf(ahead: GrowthAhead, catalog: Catalog): Action[] {
       neededBy: date,
       late,
       what: say(catalog, `action/${id}`, words),
-      why: say(catalog, "reason/late", {why, arrival: arrival && arrival > date && dayText(arrival)}),
+      why: say(catalog, "reason/late", {
+        why,
+        isFirst: date === ahead.growth.start && !shortage,
+        arrival: arrival && arrival > date && dayText(arrival)
+      }),
       reason: shortage?.reason ?? "",
       path
     };

@@ -160,7 +160,6 @@ function reasonOf(
     lack: say(catalog, `room-lack/${kind}`, words),
     detail: say(catalog, "room-detail", {
       ...{clusters: over.scenario.clusters, takes, has},
-      ...(kind === "limit" && {limit: words.capacity, by: words.by, percent: words.percent}),
       own: own && say(catalog, "machines/own", {[own]: true}),
       isOver: kind !== "limit" && used > capacity && takes !== has,
       hasGaps: kind === "hosts" && used <= capacity

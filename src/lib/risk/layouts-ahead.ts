@@ -81,7 +81,7 @@ function buyWords(ahead: GrowthAhead, plan: Plan, catalog: Catalog): string {
   const kind = isBuying ? bought : taken;
   const of = ({bought, totals}: Plan) =>
     (kind === "room" ? bought?.totals.vcpu : bought?.totals.instances) ?? totals.nodes;
-  const [now, then] = isBuying ? [servers(0), servers(fleet.month)] : [of(plan).plan, of(last).plan];
+  const [now, then] = isBuying ? [ahead.money?.servers ?? 0, servers(fleet.month)] : [of(plan).plan, of(last).plan];
   return say(catalog, `layouts-buy/${kind}`, {now, later: then > now && then, date: dateText(fleet.date)});
 }
 

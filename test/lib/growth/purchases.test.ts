@@ -102,7 +102,9 @@ function expectAgreement({months, payments, purchases, growth}: GrowthAhead, pri
   const book = books[priceBook].prices;
   if (!cost || !book || !start) throw new Error("there are prices");
   const own = paymentsOf(cost, growth.scenario, book);
-  expect(start.total).toBe(own.upfront);
+  // servers that are needed by April take until March to come, and have to be ordered within a month
+  const atOnce = purchases.filter(({month, hosts, date}) => month > 0 && hosts.length > 0 && date <= "2027-04-01");
+  expect(start.total).toBeCloseTo(own.upfront + sum(atOnce.map(({upfront}) => upfront ?? 0)), 2);
   expect(months[0]?.paid?.byMonth).toBeCloseTo(own.month, 1);
   expect(months[0]?.cost).toEqual(cost.month);
   const paidFor = purchases
