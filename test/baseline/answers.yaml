@@ -36,7 +36,7 @@
           servers: 0
           isOnHosts: true
           lacksLicences: true
-          orderedAtOnce: 0
+          forGrowth: 0
         actions:
           - "Now: Reserve 44 vCPU, 176 GiB of memory and 1 TB of disk (for 60 clusters, and enough until December 2029)"
           - "By April 2027: Replace CAPX v1.10 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
@@ -68,7 +68,7 @@
           servers: 0
           isOnHosts: true
           lacksLicences: true
-          orderedAtOnce: 0
+          forGrowth: 0
         actions:
           - "Now: Reserve 88 vCPU, 352 GiB of memory and 2.1 TB of disk (for 60 clusters, and enough until December 2029)"
           - "By April 2027: Replace CAPX v1.10 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
@@ -179,7 +179,7 @@
     options:
       - letter: a
         name: ""
-        survives: Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. After the loss of a management cluster, those that take over exceed 2 limits.
+        survives: "Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. After the loss of a management cluster, those that take over go beyond a limit: 14,000 Machine objects, tested to 12,020; a restart of the core controller takes 11 minutes; it should take less than 10."
         managedAfter:
           - site
           - management-cluster
@@ -203,7 +203,7 @@
           servers: 0
           isOnHosts: false
           lacksLicences: true
-          orderedAtOnce: 0
+          forGrowth: 0
         actions:
           - "Now: Start 8 × m6a.2xlarge and 6 × m6a.xlarge (for 700 clusters)"
           - "Now: Ask for larger quotas (Ask AWS in us-east-1 for 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways in each zone, 607 Network Load Balancers, 52 DescribeInstances calls a second, 12,114 network interfaces and 3,035 security groups, if you have not done so yet. Other regions need their own.)"
@@ -217,7 +217,7 @@
         obstacle: ""
       - letter: b
         name: ""
-        survives: Fleet management survives the loss of a zone, and of a management cluster with more hardware, but not of a region. After the loss of a management cluster, those that take over exceed 2 limits.
+        survives: "Fleet management survives the loss of a zone, and of a management cluster with more hardware, but not of a region. After the loss of a management cluster, those that take over go beyond a limit: 14,000 Machine objects, tested to 12,020; a restart of the core controller takes 11 minutes; it should take less than 10."
         managedAfter:
           - site
           - management-cluster
@@ -240,7 +240,7 @@
           servers: 0
           isOnHosts: false
           lacksLicences: true
-          orderedAtOnce: 0
+          forGrowth: 0
         actions:
           - "Now: Start 8 × m6a.2xlarge and 6 × m6a.xlarge (for 700 clusters)"
           - "Now: Ask for larger quotas (Ask AWS in us-east-1 for 1,824 Elastic IPs, 609 VPCs, 608 NAT gateways in each zone, 608 Network Load Balancers, 52 DescribeInstances calls a second, 12,130 network interfaces and 3,040 security groups, if you have not done so yet. Other regions need their own.)"
@@ -255,15 +255,15 @@
     unknowns:
       - This layout manages everything from us-east-1; eu-west-1 has no management cluster, and the clusters there are managed remotely. (B)
       - Up to 10 % of the cost rests on estimated prices.
-      - With its control plane on EKS the first option would cost − 761 USD a month.
+      - With its control plane on EKS the first option would differ by − 761 USD a month.
       - "Not in the cost: the workload clusters themselves; backups of etcd and of the object storage; logs of the workload clusters; load balancers and addresses of applications; licences; installation, migration and training; support of software; staff; requests to object storage; traffic to the internet and to your own sites; images, repositories and backups that components keep."
     restsOn:
       - "Prices: AWS (us-east-1 and eu-west-1), on demand, as of 2024-07-01 to 2026-07-20, some undated"
       - "Prices: AWS (us-east-1), on demand, as of 2024-07-01 to 2026-07-20, some undated"
       - "Infrastructure provider: AWS"
-    recommendation: "We recommend A: 2 management clusters in 2 regions, for 3,330 USD a month. It costs least until December 2029. This is for 700 workload clusters with 14,000 machines in 2 regions. Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. After the loss of a management cluster, those that take over exceed 2 limits. B costs 10,804 USD more until December 2029."
+    recommendation: "We recommend A: 2 management clusters in 2 regions, for 3,330 USD a month. It costs least until December 2029. This is for 700 workload clusters with 14,000 machines in 2 regions. Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. After the loss of a management cluster, those that take over go beyond a limit: 14,000 Machine objects, tested to 12,020; a restart of the core controller takes 11 minutes; it should take less than 10. B costs 10,804 USD more until December 2029."
   failure:
-    - Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. After the loss of a management cluster, those that take over exceed 2 limits.
+    - "Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. After the loss of a management cluster, those that take over go beyond a limit: 14,000 Machine objects, tested to 12,020; a restart of the core controller takes 11 minutes; it should take less than 10."
     - No impact
     - 350 clusters cannot be changed for 58 min; restored elsewhere from a backup, with more hardware and beyond 2 limits
     - 350 clusters down; the others stay managed
@@ -374,7 +374,7 @@
           servers: 0
           isOnHosts: false
           lacksLicences: true
-          orderedAtOnce: 0
+          forGrowth: 0
         actions:
           - "Now: Start 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5 (for 150 clusters)"
           - "Now: Ask for larger quotas (Ask Azure for 520 public IP addresses. Use more than one subscription: 2 with 200 route tables each, if you have not done so yet.)"
@@ -441,7 +441,7 @@
           servers: 0
           isOnHosts: false
           lacksLicences: true
-          orderedAtOnce: 0
+          forGrowth: 0
         actions:
           - "Now: Start 74 × Standard_D16s_v5, 6 × Standard_D8s_v5 and 6 × Standard_D4s_v5 (for 150 clusters)"
           - "Now: Ask for larger quotas (Ask Azure for 522 public IP addresses. Use more than one subscription: 2 with 200 route tables each, if you have not done so yet.)"
@@ -485,7 +485,7 @@
       - "Hosted control planes need 72 nodes of their own. The API requests of their operators are not modelled: in a public report of 440 hosted clusters, API servers with 64 GiB ran out of memory. (A)"
       - "Hosted control planes need 74 nodes of their own. The API requests of their operators are not modelled: in a public report of 440 hosted clusters, API servers with 64 GiB ran out of memory. (B)"
       - Up to 2.6 % of the cost rests on estimated prices.
-      - With its control plane on AKS the first option would cost − 417 USD a month.
+      - With its control plane on AKS the first option would differ by − 417 USD a month.
       - "Not in the cost: the workload clusters themselves; backups of etcd and of the object storage; logs of the workload clusters; load balancers and addresses of applications; licences; installation, migration and training; support of software; staff; requests to object storage; traffic to the internet and to your own sites; images, repositories and backups that components keep."
     restsOn:
       - "Prices: Azure (eastus2), on demand, as of 2023-08 to 2026-06-18, some undated"

@@ -2,7 +2,7 @@ import {sum} from "d3";
 import fc from "fast-check";
 import {strFromU8, unzipSync} from "fflate";
 import {expect, test} from "vitest";
-import {orderXlsx} from "../../../src/lib/export/cost-xlsx.js";
+import {orderXlsx, quoteXlsx} from "../../../src/lib/export/cost-xlsx.js";
 import {orderRows} from "../../../src/lib/export/order.js";
 import {addMonths} from "../../../src/lib/growth/dates.js";
 import {growthOf} from "../../../src/lib/growth/growth.js";
@@ -71,7 +71,7 @@ test("a vendor finds servers with all that a quote needs, their network, and not
   ]);
   const elsewhere = rows.filter(({list}) => list === "other");
   expect(elsewhere.map(({item}) => item)).toEqual(expect.arrayContaining(["Electricity", "Space"]));
-  expect(elsewhere.at(-1)?.specification).toMatch(/switches and cables; Racks/);
+  expect(elsewhere.at(-1)?.specification).toMatch(/switches and cables; Hypervisor.*; Racks/);
 });
 
 test("a server of one's own is ordered with what was entered, and with support of its own", () => {
@@ -128,4 +128,28 @@ test("every later purchase of the years has its row, with what it costs", () => 
   const said = orderRows(...order).map(({specification = ""}) => /some ([\d,]+) USD at once/.exec(specification)?.[1]);
   expect(sum(said, (usd) => Number(usd?.replaceAll(",", "")))).toBe(order[3].money?.later);
   expect(order[3].money?.later).toBeGreaterThan(0);
+});
+
+const outgrowing = {...metal, clusters: 1_800, machinesPerCluster: 25} as const;
+
+test("servers that growth needs before a later order could come are ordered and paid with the first", () => {
+  const order = orderOf(outgrowing, 36);
+  const [{cost}, , , {money}] = order;
+  const rows = orderRows(...order);
+  const servers = rows.filter(({list, unit}) => list === "order" && unit === "servers");
+  const [today, more] = servers.filter(({upfront}) => upfront);
+  expect(more).toMatchObject({item: "Server for growth", unitUpfront: today?.unitUpfront, orderBy: TODAY});
+  expect(money?.servers).toBe(Number(today?.quantity) + Number(more?.quantity));
+  expect(money?.atStart).toBe(Number(cost?.upfront.plan) + Number(more?.upfront));
+  expect(rows.at(-1)?.upfront).toBe(money?.atStart);
+  expect(rows.find(({item}) => item === "Network card")?.quantity).toBe(money?.servers);
+});
+
+test("a vendor's workbook has the quantities and no price", async () => {
+  const parts = unzipSync(new Uint8Array(await (await quoteXlsx(...orderOf(metal, 36))).arrayBuffer()));
+  expect(Object.keys(parts).filter((path) => /sheet\d\.xml$/.test(path))).toHaveLength(1);
+  const sheet = strFromU8(parts["xl/worksheets/sheet1.xml"] ?? new Uint8Array());
+  expect(sheet).toMatch(/r="C2"[^>]*><v>4</);
+  expect(sheet).toContain("<f>ROUND(C2*E2,2)</f>");
+  expect(sheet).not.toMatch(/14700|58800/);
 });
