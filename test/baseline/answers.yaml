@@ -35,6 +35,7 @@
           toClusters: 104
           servers: 0
           isOnHosts: true
+          lacksNetwork: false
           lacksLicences: true
           forGrowth: 0
         actions:
@@ -67,6 +68,7 @@
           toClusters: 104
           servers: 0
           isOnHosts: true
+          lacksNetwork: false
           lacksLicences: true
           forGrowth: 0
         actions:
@@ -202,6 +204,7 @@
           toClusters: 1210
           servers: 0
           isOnHosts: false
+          lacksNetwork: false
           lacksLicences: true
           forGrowth: 0
         actions:
@@ -239,6 +242,7 @@
           toClusters: 1210
           servers: 0
           isOnHosts: false
+          lacksNetwork: false
           lacksLicences: true
           forGrowth: 0
         actions:
@@ -373,6 +377,7 @@
           toClusters: 259
           servers: 0
           isOnHosts: false
+          lacksNetwork: false
           lacksLicences: true
           forGrowth: 0
         actions:
@@ -440,6 +445,7 @@
           toClusters: 259
           servers: 0
           isOnHosts: false
+          lacksNetwork: false
           lacksLicences: true
           forGrowth: 0
         actions:

@@ -9,7 +9,7 @@ test("sentence, picture, steps and table have one room, one day and one reason",
   const {page, problems} = await visit("?to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256&v=5");
   await settled(page);
   const textOf = async (selector: string) => plain(await page.locator(selector).first().textContent());
-  const [, day] = /you need 1 more host in (\w+ \d+)\.$/.exec(plain(await headlineOf(page))) ?? [];
+  const [, day] = /you need 1 more host in (\w+ \d+)\./.exec(plain(await headlineOf(page))) ?? [];
   const [, room] = /There is room for (\d+) clusters, then memory runs out/.exec(await textOf(".lead")) ?? [];
   expect([day, room]).toEqual([expect.any(String), expect.any(String)]);
   expect(await textOf("#steps desc")).toContain(`The room for ${room} ends in ${day}: memory runs out.`);
@@ -41,7 +41,7 @@ test("a fleet that needs no plan has it folded away, until the fleet is larger",
   const {page, problems} = await visit("?clusters=8&provider=vsphere&v=5");
   expect(plain(await headlineOf(page))).toMatch(/^You need no plan for 8 clusters/);
   await page.getByText("Create 3 virtual machines").waitFor();
-  expect(await page.locator("#bill").isVisible()).toBe(false);
+  expect(await page.locator("#whole").getAttribute("open")).toBeNull();
   await page.getByRole("textbox", {name: "Workload clusters"}).fill("80");
   await page.keyboard.press("Enter");
   await page.locator("#bill").waitFor();

@@ -92,7 +92,7 @@ test("a growing fleet says what to do by when, and gives it as a file", async ()
   const {page, problems} = await visit("pages/growth?clusters=140&provider=aws&basis=demand");
   await page.getByLabel("Growth of clusters (%)").fill("100");
   await page.keyboard.press("Enter");
-  await expect.poll(() => page.locator(".do").textContent()).toContain("2 management clusters");
+  await expect.poll(() => page.locator(".do").textContent()).toContain("1 more management cluster");
   expect(page.url()).toContain("g.clustersPercent=100");
   await settled(page);
   const csv = readFileSync(await fileOf(page, "Purchases (CSV)"), "utf8");

@@ -6,8 +6,9 @@ import {say} from "../model/say.js";
 import {sumOfCents} from "../model/sums.js";
 import type {Plan} from "../plan/plan.js";
 import {extraCosts, type RollUp} from "../plan/roll-up.js";
+import {formatCount} from "../text/format.js";
 import {dateText} from "./dates.js";
-import type {GrowthMonth} from "./inventory.js";
+import type {GrowthMonth, Owned} from "./inventory.js";
 import {type Payment, paymentRows} from "./purchases.js";
 
 /**
@@ -39,16 +40,14 @@ export interface Money {
   readonly servers: number;
   readonly isOnHosts: boolean;
   readonly lacksLicences: boolean;
+  /** Whether servers are bought, and no price of their network was entered. */
+  readonly lacksNetwork: boolean;
   /** Those of the servers that a later month needs, before a later order could come. */
   readonly forGrowth: number;
 }
 
 /** @param payments the start first; none without prices */
-export function moneyOf(
-  months: readonly GrowthMonth[],
-  payments: readonly Payment[],
-  due: readonly GrowthMonth[] = []
-): Money | undefined {
+export function moneyOf(months: readonly GrowthMonth[], payments: readonly Payment[]): Money | undefined {
   const [start, ...years] = payments;
   const [first, last] = [months[0], months.at(-1)];
   if (!start || !first?.paid || !first.plan.cost || !last?.paid) return undefined;
@@ -65,14 +64,24 @@ export function moneyOf(
     until: last.fleet.date,
     months: months.length - 1,
     toClusters: last.fleet.clusters === first.fleet.clusters ? null : last.fleet.clusters,
-    servers: serversOf(first),
+    servers: serversOf(first.begun),
     isOnHosts: first.plan.scenario.priceBook === "onprem",
+    lacksNetwork: first.plan.cost.hosts.length > 0 && !first.plan.scenario.oneTimeCosts.network,
     lacksLicences: licencesOf(first.plan.cost) === null,
-    forGrowth: sum(due, serversOf)
+    forGrowth: first.plan.cost.hosts.length && serversOf(addedTo(first))
   };
 }
 
-const serversOf = ({begun}: GrowthMonth) => sum(begun, ({family, units}) => (family === "hosts" ? units : 0));
+const serversOf = (all: readonly Owned[]) => sum(all, ({family, units}) => (family === "hosts" ? units : 0));
+
+/** Hosts and drives that the start pays for, and that the cost of its plan does not have. */
+export function addedTo({begun, plan: {cost}}: GrowthMonth): Owned[] {
+  return (cost?.priceBook === "onprem" ? begun : []).flatMap((one) => {
+    const planned = cost?.hosts.find(({region}) => region === one.region);
+    const units = one.units - (planned?.[one.family === "hosts" ? "hosts" : "drives"].plan ?? 0);
+    return units > 0 ? {...one, units} : [];
+  });
+}
 
 /** The three figures in whole USD, as every page and file has them. */
 export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, budget?: number | "awaited") {
@@ -87,6 +96,7 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
     hasTerms: !money.isOnHosts && money.atStart > money.ownAtStart,
     lastMonth: whole("lastMonth") !== whole("eachMonth") && whole("lastMonth"),
     later: whole("later"),
+    running: money.forGrowth && money.servers - money.forGrowth,
     budget: budget !== "awaited" && budget
   };
   const row = (id: string, usd: number, ...more: string[]) => ({
@@ -145,7 +155,9 @@ export function paidParts(plan: Plan, sums: readonly RollUp[], money?: Money) {
     ...(added
       ? [
           {
-            name: money?.forGrowth ? "Servers that growth needs at once" : "Hosts that you add",
+            name: money?.forGrowth
+              ? `${formatCount(money.forGrowth, "more servers")} for growth`
+              : "Hosts that you add",
             atStart: fixedRange(added),
             eachMonth: null,
             paths: []

@@ -274,10 +274,10 @@ function bought(purchase: GrowthPurchase, ahead: GrowthAhead, shortages: readonl
   const [first] = shortages;
   const own = shortages.find(({kind}) => kind === "hardware");
   const isForManagement = first?.kind === "management" && first.clusters >= (own?.clusters ?? 0);
-  const words = {clusters: fleet.clusters, date: dateText(fleet.date), isKnown: hasKnownHosts(growth.scenario)};
+  const until = !month && ahead.money?.forGrowth && dateText(months[purchase.lastsTo]?.fleet.date ?? "");
+  const words = {clusters: fleet.clusters, date: dateText(fleet.date), isKnown: hasKnownHosts(growth.scenario), until};
   const task = (kind: "order" | "reserve", what: string, shortage?: Shortage): Task => {
-    const isWithFirst = month > 0 && kind === "order" && hosts.length > 0 && isDueNow(purchase.orderBy, growth.today);
-    const id = isWithFirst ? "with-first" : shortage || !month ? kind : "renewal";
+    const id = shortage || !month ? kind : "renewal";
     return {kind, id, at: purchase, words: {...words, what}, shortage, path: pathAt(month)};
   };
   const shortage = isForManagement ? first : own;

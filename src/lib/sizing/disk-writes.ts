@@ -95,7 +95,7 @@ function seriesOn({role, nodes}: SizedRow, demand: DemandValues, context: Contex
       "Series of a Prometheus",
       "series"
     )`{in all}${series} / {parts}${prometheusParts(demand, false, context)}`;
-  return figure("Series on a node", "series")`
+  return figure("Series of all Prometheus on a node", "series")`
     {replicas}${context.rule("prometheus-replicas")} × {in all}${series} / {nodes}${nodes.plan}`;
 }
 

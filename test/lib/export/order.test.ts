@@ -67,7 +67,8 @@ test("a vendor finds servers with all that a quote needs, their network, and not
   expect(others.map(({item, quantity, unitUpfront}) => [item, quantity, unitUpfront])).toEqual([
     ["Network card", servers, undefined],
     ["Switch", 2, undefined],
-    ["Network cable", 2 * servers, undefined]
+    ["Network cable", 2 * servers, undefined],
+    ["Hypervisor", servers, undefined]
   ]);
   const elsewhere = rows.filter(({list}) => list === "other");
   expect(elsewhere.map(({item}) => item)).toEqual(expect.arrayContaining(["Electricity", "Space"]));
@@ -98,13 +99,14 @@ test("the workbook works its sums out, has their results for previews, and keeps
   const textOf = (path: string) => strFromU8(parts[`xl/${path}.xml`] ?? new Uint8Array());
   const formulasOf = (xml: string) =>
     Array.from(xml.matchAll(/<c r="(\w+)"[^>]*><f>([^<]*)<\/f><v>([^<]*)<\/v>/g), (found) => found.slice(1));
-  // four servers of 14,700 USD in the second row, and three rows of network that have no price yet
+  // four servers of 14,700 USD in the second row, and four rows of network and hypervisor that have no price yet
   expect(formulasOf(textOf("worksheets/sheet1")).filter(([at]) => at?.startsWith("F"))).toEqual([
     ["F2", "ROUND(C2*E2,2)", "58800"],
     ["F3", "ROUND(C3*E3,2)", "0"],
     ["F4", "ROUND(C4*E4,2)", "0"],
     ["F5", "ROUND(C5*E5,2)", "0"],
-    ["F6", "SUM(F2:F5)", "58800"]
+    ["F6", "ROUND(C6*E6,2)", "0"],
+    ["F7", "SUM(F2:F6)", "58800"]
   ]);
   expect(textOf("worksheets/sheet1")).toMatch(/r="C2"[^>]*><v>4<.*r="E2"[^>]*><v>14700</);
   const sheets = Object.keys(parts).flatMap((path) => /^xl\/(worksheets\/sheet\d)\.xml$/.exec(path)?.[1] ?? []);
@@ -152,4 +154,10 @@ test("a vendor's workbook has the quantities and no price", async () => {
   expect(sheet).toMatch(/r="C2"[^>]*><v>4</);
   expect(sheet).toContain("<f>ROUND(C2*E2,2)</f>");
   expect(sheet).not.toMatch(/14700|58800/);
+  const order = orderOf(outgrowing, 36);
+  const large = unzipSync(new Uint8Array(await (await quoteXlsx(...order)).arrayBuffer()));
+  expect(strFromU8(large["xl/worksheets/sheet1.xml"] ?? new Uint8Array())).toMatch(
+    new RegExp(`r="C2"[^>]*><v>${order[3].money?.servers}<`)
+  );
+  expect(strFromU8(large["xl/sharedStrings.xml"] ?? new Uint8Array())).not.toContain("for growth");
 });

@@ -210,7 +210,9 @@ test("every view says so where those that take over exceed a limit", () => {
   expect(row.exceeds).toContainEqual(expect.stringMatching(/Machine objects/));
   const limits = `${row.exceeds.length} limit`;
   expect(row.message).toContain(`That exceeds a limit: ${row.exceeds.join("; ")}.`);
-  expect(survivedSentence(large, catalog)).toContain(`a management cluster, those that take over exceed ${limits}`);
+  expect(survivedSentence(large, catalog)).toContain(
+    `a management cluster, those that take over go beyond a limit: ${row.exceeds.join("; ")}`
+  );
   expect(shortFailure(row, catalog)).toContain(`beyond ${limits}`);
   expect(row.stops).toEqual(["150 clusters run on but cannot be changed."]);
   expect(survivedSentence(small, catalog)).not.toContain("limit");

@@ -8,6 +8,7 @@ import {orderDate} from "../../../src/lib/growth/fleet.js";
 import {type GrowthAhead, growthOf} from "../../../src/lib/growth/growth.js";
 import {newTerms, purchaseWords} from "../../../src/lib/growth/headline.js";
 import {amounts, needsOf} from "../../../src/lib/growth/inventory.js";
+import {addedTo} from "../../../src/lib/growth/money.js";
 import {actionsOf, outlookOf} from "../../../src/lib/growth/outlook.js";
 import {prepaidSentence} from "../../../src/lib/growth/purchases.js";
 import {hardwareOf, type Plan} from "../../../src/lib/plan/plan.js";
@@ -102,11 +103,10 @@ function expectAgreement({months, payments, purchases, growth}: GrowthAhead, pri
   const book = books[priceBook].prices;
   if (!cost || !book || !start) throw new Error("there are prices");
   const own = paymentsOf(cost, growth.scenario, book);
-  // servers that are needed by April take until March to come, and have to be ordered within a month
-  const atOnce = purchases.filter(({month, hosts, date}) => month > 0 && hosts.length > 0 && date <= "2027-04-01");
-  expect(start.total).toBeCloseTo(own.upfront + sum(atOnce.map(({upfront}) => upfront ?? 0)), 2);
+  const forGrowth = months.slice(0, 1).flatMap(addedTo);
+  expect(start.total).toBeCloseTo(own.upfront + sum(forGrowth.map(({units, upfrontEach}) => units * upfrontEach)), 2);
   expect(months[0]?.paid?.byMonth).toBeCloseTo(own.month, 1);
-  expect(months[0]?.cost).toEqual(cost.month);
+  if (!forGrowth.length) expect(months[0]?.cost).toEqual(cost.month);
   const paidFor = purchases
     .filter(({month, onHosts}) => onHosts || month < months.length - 1)
     .map(({upfront}) => upfront ?? Number.NaN);
@@ -243,18 +243,21 @@ test("a reservation is the most that is needed at one time, by hand", () => {
 const threeRegions = ["region-1", "region-2", "region-3"].map((name) => ({name, share: 1 / 3}));
 const inThreeRegions = {clusters: 1_800, machines: 45_000, regions: threeRegions, centraliseMetrics: true} as const;
 
-test("the first order of servers is the bill's, and what grows is ordered for a year at a time, by hand", () => {
+test("the first order of servers is the bill's, with what is needed before another could come, by hand", () => {
   const scenario = {...inThreeRegions, metricsFilter: "all", hosts: "new"} as const;
-  const ahead = growthOf(scenario, {step: 12}, onprem, DECEMBER);
-  const [first, second, ...later] = ahead.purchases;
   // 55 servers of 14,700 USD and 21 sets of twelve drives of 751 USD
-  expect(first).toMatchObject({month: 0, late: false, upfront: 55 * 14_700 + 21 * 12 * 751});
-  expect(second).toMatchObject({month: 1, late: true, lastsTo: 12}); // a month after the start, with three to wait
-  expect(later.map(({late}) => late)).not.toContain(true);
-  const orders = actionsOf(ahead, onprem).filter(({kind}) => kind === "order");
-  expect(orders.map(({date, late}) => [date === DECEMBER, late])).toEqual([[true, false], [true, true], ...later.map(() => [false, false])]); // biome-ignore format: pairs
-  expect(orders[0]?.what).toBe("Order 55 servers and hard drives for 21 servers");
-  expect(orders[1]?.why).toContain("delivery takes until 21 March 2027");
+  const still = growthOf(scenario, {clustersPercent: 0}, onprem, DECEMBER);
+  expect(still.purchases).toMatchObject([{month: 0, late: false, upfront: 55 * 14_700 + 21 * 12 * 751}]);
+  // more are needed a month after the start, with three to wait: the order is for the twelve months from then on
+  const ahead = growthOf(scenario, {step: 12}, onprem, DECEMBER);
+  const hosts = ahead.months[12]?.plan.cost?.hosts ?? [];
+  const [servers, drives] = [sum(hosts.map((one) => one.hosts.plan)), sum(hosts.map((one) => one.drives.plan))];
+  expect(servers).toBeGreaterThan(55);
+  expect(ahead.purchases[0]).toMatchObject({month: 0, lastsTo: 12, upfront: servers * 14_700 + drives * 12 * 751});
+  expect(ahead.purchases.map(({late}) => late)).not.toContain(true);
+  const orders = actionsOf(ahead, onprem).filter(({kind, date}) => kind === "order" && date === DECEMBER);
+  expect(orders.map(({what}) => what)).toEqual([`Order ${servers} servers and hard drives for ${drives} servers`]);
+  expect(orders[0]?.why).toContain("their growth until January 2028; they come by 21 March 2027");
 });
 
 test("hosts like one's own are ordered for today first, and for a later need later, by hand", () => {

@@ -78,7 +78,7 @@ test("nodesVerdict(plan) says first that etcd's quota is nearly full", () => {
 test("nodeChanges(plan) enlarges a control plane that is too small", () => {
   const planned = measuredAs("control-plane 4 16384256Ki", "control-plane 2 4148044Ki");
   const [needed, {sentence}] = [nodeChanges(planned, [], catalog), nodesVerdict(planned, catalog)];
-  expect(sentence).toMatch(/first: Memory of the control plane[.]$/); // 4 GB for the API server alone
+  expect(sentence).toMatch(/What is short: Memory of the control plane[.]$/); // 4 GB for the API server alone
   // the smallest nodes of data/rules.csv: 60 % of 16 GiB hold the API server, and 70 % of two times 4 vCPU its 3 cores
   expect(needed.map(({what}) => what)).toEqual([
     "Enlarge the control-plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
