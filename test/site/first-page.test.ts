@@ -48,3 +48,13 @@ test("a fleet that needs no plan has it folded away, until the fleet is larger",
   await page.getByText("Create 3 virtual machines").waitFor({state: "detached"});
   expect(problems).toEqual([]);
 });
+
+test("Cost and the servers on Bill come to what the first page pays at the start", async () => {
+  const query = "?clusters=1800&machines=45000&provider=metal3&centraliseMetrics=true&v=5";
+  const atStart = await (await visit(query)).page.locator(".money b").first().textContent();
+  expect(await headlineOf((await visit(`pages/cost${query}`)).page)).toContain(`${atStart} USD at the start`);
+  const {page} = await visit(`pages/bill${query}`);
+  await page.locator("#servers").getByText("Server for growth").waitFor();
+  const cells = await page.locator('#servers tbody [data-label="USD at the start"]').allTextContents();
+  expect(cells.reduce((sum, cell) => sum + usd(cell), 0)).toBe(usd(atStart));
+});

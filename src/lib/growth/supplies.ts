@@ -67,6 +67,11 @@ export function firstManagement({scenario, management}: Plan, catalog: Catalog):
   return isOne ? plan({...scenario, layout: "single", managementClusters: 1}, catalog).management : management;
 }
 
+/** Management clusters that are alike become one more a few clusters before their fullest limit ends: it is the reason. */
+const NEARLY_FULL = 0.99;
+
+const filled = ({used, capacity = used}: Gauge) => used / capacity;
+
 function managementSupplies({months, rises}: GrowthAhead, catalog: Catalog): Supply[] {
   const standing = new Map<string, number>();
   const supply = (month: number, management: Plan["management"]): Supply => {
@@ -78,7 +83,13 @@ function managementSupplies({months, rises}: GrowthAhead, catalog: Catalog): Sup
     const gauges = (planned: Plan) => {
       const held = isShort(planned) ? heldTo(management, planned.scenario, catalog) : planned;
       const isLifted = ({id}: Gauge) => planned.limits.every((own) => own.id !== id || own.demand <= own.usable);
-      return [...limitGauges(held, catalog).filter(isLifted), sizeGauge(held, isShort(planned))];
+      const limits = limitGauges(held, catalog).filter(isLifted);
+      const fullest = isShort(planned) && greatest(limits, filled);
+      const isReason = fullest && filled(fullest) > NEARLY_FULL;
+      return [
+        ...limits.map((one) => (isReason && one === fullest ? {...one, isShort: true} : one)),
+        sizeGauge(held, isShort(planned) && !isReason)
+      ];
     };
     return {month, isShort, gauges};
   };

@@ -227,3 +227,11 @@ test("any scenario has an answer, steps and rows of whole numbers, the smallest 
     {numRuns: tries(60), endOnFailure: true}
   );
 }, 600_000);
+
+test("the room counts every server of the first order, and ends with the limit that Limits names as the nearest", () => {
+  const ahead = grown({clusters: 1_800, machines: 45_000, provider: "metal3", centraliseMetrics: true});
+  const {rows} = roomAhead(ahead);
+  expect(rows[0]?.id).toBe("custom-resources");
+  expect(ahead.money?.forGrowth).toBeGreaterThan(0);
+  expect(rows.find(({id}) => id === "hosts/memoryGiB")?.name).toBe(`Memory of ${ahead.money?.servers} servers`);
+});
