@@ -156,7 +156,8 @@ shift   of the layout while the slider moves (0)
 script  JavaScript in kB gzip (350 with charts, 230 without)
 
   step   shift  script  page`);
-  const pages = sitePages.map(({path}) => [`/${path}`, site + path + fleet] as const);
+  const withSlider = sitePages.filter(({path}) => path !== "pages/verification"); // which asks for a file first
+  const pages = withSlider.map(({path}) => [`/${path}`, site + path + fleet] as const);
   for (const [name, address] of [["an empty page", emptyPage] as const, ...pages]) {
     try {
       const {painted, shift, script} = await steps(browser, address);

@@ -38,10 +38,10 @@ test("the tiers add up to what is paid at the start and each month, and the chos
 });
 
 test("a fleet that needs no plan has it folded away, until the fleet is larger", async () => {
-  const {page, problems} = await visit("?clusters=8&provider=vsphere&v=5");
+  const {page, problems} = await visit("?clusters=8&provider=vsphere&v=5", {folded: true});
   expect(plain(await headlineOf(page))).toMatch(/^You need no plan for 8 clusters/);
   await page.getByText("Create 3 virtual machines").waitFor();
-  expect(await page.locator("#whole").getAttribute("open")).toBeNull();
+  expect(await page.locator("#bill").isVisible()).toBe(false);
   await page.getByRole("textbox", {name: "Workload clusters"}).fill("80");
   await page.keyboard.press("Enter");
   await page.locator("#bill").waitFor();
