@@ -1,19 +1,10 @@
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {growthFrom} from "../growth/fleet.js";
 import {growthOf} from "../growth/growth.js";
 import {parseGrowth} from "../growth/input.js";
 import {once} from "../model/once.js";
-import {plan} from "../plan/plan.js";
-import {budgetFor} from "./budget.js";
-import type {GrowthRisk} from "./growth-chances.js";
-import {growthRisk} from "./growth-risk.js";
-import {parseUncertainty} from "./link.js";
-import {validSpreads} from "./marks.js";
-import {parametersOf} from "./parameters.js";
+import type {Drawn} from "./drawn-answers.js";
 import type {Answers, Question, RiskSetting, Subject} from "./questions.js";
-import {riskOf} from "./risk.js";
-import {type Ends, endsOf, outcomeAnswer} from "./sensitivity.js";
 
 interface RiskTables {
   readonly catalog: () => Promise<Catalog>;
@@ -25,10 +16,6 @@ export interface RiskService {
   answer<S extends Subject>(setting: RiskSetting, question: Question & {readonly about: S}): Promise<Answers[S]>;
 }
 
-type Drawn = ReturnType<typeof draw>;
-
-type GrowthQuestion = Question & {readonly about: "growth"};
-
 /** The draws of the last setting are kept, so that only the first question about it takes its time. */
 export function riskService(tables: RiskTables): RiskService {
   const catalogFor = catalogs(tables);
@@ -37,7 +24,7 @@ export function riskService(tables: RiskTables): RiskService {
   async function drawnFor(setting: RiskSetting): Promise<Drawn> {
     const key = JSON.stringify(setting);
     if (key !== known || !drawn) {
-      drawn = draw(setting, await catalogFor(setting));
+      drawn = (await import("./drawn-answers.js")).draw(setting, await catalogFor(setting));
       known = key;
     }
     return drawn;
@@ -45,7 +32,7 @@ export function riskService(tables: RiskTables): RiskService {
 
   async function answer(setting: RiskSetting, question: Question): Promise<Answers[Subject]> {
     if (question.about === "risk" || question.about === "outcome" || question.about === "growth")
-      return answerFrom(await drawnFor(setting), question);
+      return (await import("./drawn-answers.js")).answerFrom(await drawnFor(setting), question);
     const {input, uncertainty} = setting;
     const catalog = await catalogFor(setting);
     if (question.about === "layouts")
@@ -56,7 +43,7 @@ export function riskService(tables: RiskTables): RiskService {
       return question.about === "answer" ? firstAnswer(ahead) : overviewOf(ahead);
     }
     if (question.about === "money") return {money: ahead.money, payments: ahead.payments};
-    return budgetFor(ahead, uncertainty);
+    return (await import("./budget.js")).budgetFor(ahead, uncertainty);
   }
 
   return {answer: answer as RiskService["answer"]};
@@ -86,48 +73,4 @@ function catalogs({catalog, book}: RiskTables): (setting: RiskSetting) => Promis
     known.catch(() => made.delete(key)); // the next question tries again
     return known;
   };
-}
-
-function draw({input, uncertainty}: RiskSetting, catalog: Catalog) {
-  const {uncertainty: asked} = parseUncertainty(uncertainty);
-  const planned = plan(input, catalog);
-  const {marks, problems} = validSpreads(asked.marks, parametersOf(planned, catalog, {}));
-  const run = riskOf(input, catalog, {marks, seed: asked.seed, draws: asked.draws});
-  let ends: Ends | undefined;
-  return {
-    catalog,
-    run,
-    ends: () => {
-      ends ??= endsOf(input, catalog, run.risk.parameters);
-      return ends;
-    },
-    marks,
-    problems
-  };
-}
-
-function answerFrom(
-  drawn: Drawn,
-  question: Extract<Question, {about: "risk" | "outcome" | "growth"}>
-): Answers[Subject] {
-  const {run, problems} = drawn;
-  switch (question.about) {
-    case "risk": {
-      const {plan: _plan, parameters: _parameters, ...risk} = run.risk;
-      return {risk, problems};
-    }
-    case "outcome":
-      return outcomeAnswer(question.outcome, run, drawn.ends());
-    case "growth":
-      return growthAnswer(question, drawn);
-  }
-}
-
-/** Months take one another's place: fewer draws than of one plan tell as much, since a draw is the same in all of them. */
-const GROWTH_DRAWS = 500;
-
-function growthAnswer({growth, today}: GrowthQuestion, {catalog, run, marks}: Drawn): GrowthRisk {
-  const from = growthFrom(run.risk.plan.scenario, parseGrowth(growth).input, today);
-  const {draws, seed} = run.risk;
-  return growthRisk(from, catalog, {marks, seed, draws: Math.min(draws, GROWTH_DRAWS)});
 }

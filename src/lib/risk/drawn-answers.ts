@@ -1,0 +1,62 @@
+/** Answers that take thousands of drawn plans; a page that asks for none does not load them. */
+
+import type {Catalog} from "../catalog/tables.js";
+import {growthFrom} from "../growth/fleet.js";
+import {parseGrowth} from "../growth/input.js";
+import {plan} from "../plan/plan.js";
+import type {GrowthRisk} from "./growth-chances.js";
+import {growthRisk} from "./growth-risk.js";
+import {parseUncertainty} from "./link.js";
+import {validSpreads} from "./marks.js";
+import {parametersOf} from "./parameters.js";
+import type {Answers, Question, RiskSetting, Subject} from "./questions.js";
+import {riskOf} from "./risk.js";
+import {type Ends, endsOf, outcomeAnswer} from "./sensitivity.js";
+
+export type Drawn = ReturnType<typeof draw>;
+
+type GrowthQuestion = Question & {readonly about: "growth"};
+
+export function draw({input, uncertainty}: RiskSetting, catalog: Catalog) {
+  const {uncertainty: asked} = parseUncertainty(uncertainty);
+  const planned = plan(input, catalog);
+  const {marks, problems} = validSpreads(asked.marks, parametersOf(planned, catalog, {}));
+  const run = riskOf(input, catalog, {marks, seed: asked.seed, draws: asked.draws});
+  let ends: Ends | undefined;
+  return {
+    catalog,
+    run,
+    ends: () => {
+      ends ??= endsOf(input, catalog, run.risk.parameters);
+      return ends;
+    },
+    marks,
+    problems
+  };
+}
+
+export function answerFrom(
+  drawn: Drawn,
+  question: Extract<Question, {about: "risk" | "outcome" | "growth"}>
+): Answers[Subject] {
+  const {run, problems} = drawn;
+  switch (question.about) {
+    case "risk": {
+      const {plan: _plan, parameters: _parameters, ...risk} = run.risk;
+      return {risk, problems};
+    }
+    case "outcome":
+      return outcomeAnswer(question.outcome, run, drawn.ends());
+    case "growth":
+      return growthAnswer(question, drawn);
+  }
+}
+
+/** Months take one another's place: fewer draws than of one plan tell as much, since a draw is the same in all of them. */
+const GROWTH_DRAWS = 500;
+
+function growthAnswer({growth, today}: GrowthQuestion, {catalog, run, marks}: Drawn): GrowthRisk {
+  const from = growthFrom(run.risk.plan.scenario, parseGrowth(growth).input, today);
+  const {draws, seed} = run.risk;
+  return growthRisk(from, catalog, {marks, seed, draws: Math.min(draws, GROWTH_DRAWS)});
+}
