@@ -102,7 +102,9 @@ const filled = (template: string, terms: readonly string[]) =>
 
 function liesOf(explanation: Explanation, rule: Rule, template: string, findings: Findings): string[] {
   const {formula, substituted = "", terms = []} = explanation;
-  const names = rule.names.length ? rule.names : terms.map(({label}) => label);
+  // terms of one name are told apart by their places
+  const areAlike = terms.length > 1 && terms.every(({label, place}) => place && label === terms[0]?.label);
+  const names = rule.names.length ? rule.names : terms.map(({label, place}) => (areAlike ? `that of ${place}` : label));
   const words = [
     ...(formula === filled(template, names) ? [] : [`the formula is ${formula}`]),
     ...(substituted ===

@@ -21,7 +21,7 @@ const books = {
 };
 
 const TODAY = "2026-12-21";
-const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0));
+const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0)) + 0; // none of an option that saves money is -0
 
 function orderOf(input: ScenarioInput, horizon = 1) {
   const catalog = books[bookOfScenario(input)];
