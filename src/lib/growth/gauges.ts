@@ -126,7 +126,8 @@ export function machineGauges(planned: Plan, standing: Holdings, catalog: Catalo
   const {counted} = standing;
   if (!counted.length) return [];
   const needed = needsOf(planned, catalog);
-  const tiers = new Set(Array.from(standing.roles.values(), ({role}) => tierOfRole(role)));
+  const there = standing.roles.size ? standing : needed; // a control plane that a cloud runs may be all that stands
+  const tiers = new Set(Array.from(there.roles.values(), ({role}) => tierOfRole(role)));
   const grown = Array.from(isShort(standing, needed) ? needed.roles : []).flatMap(([key, holding]) =>
     counted.some((of) => holding[of] > (standing.roles.get(key)?.[of] ?? 0)) ? carrierOf(holding.role, tiers) : []
   );
@@ -134,7 +135,7 @@ export function machineGauges(planned: Plan, standing: Holdings, catalog: Catalo
     const total = ({roles}: Holdings, of: Amount) =>
       sum(roles.values(), (holding) => (carrierOf(holding.role, tiers) === tier ? holding[of] : 0));
     const sizes = counted
-      .filter((of) => of !== "nodes" && total(standing, of) > 0)
+      .filter((of) => of !== "nodes" && total(there, of) > 0)
       .map((of) => ({of, used: askedOf(tier, of, planned, tiers), has: total(standing, of)}));
     const larger = sizes.filter(({of, has}) => total(needed, of) > has);
     const lacking = greatest(larger.length ? larger : sizes, ({used, has}) => used / has);

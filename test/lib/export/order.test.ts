@@ -39,8 +39,9 @@ test("orderRows(plan) adds up to the plan's cost to the cent, for any scenario",
           [row.unitPrice, row.unitUpfront, row.unitEachMonth].map((price = 0) => inCents(quantity * price))
         ).toEqual([row.month, row.upfront, row.eachMonth].map(inCents));
       for (const key of ["month", "upfront", "eachMonth"] as const) {
-        expect(rows.at(-1)?.[key]).toBe(cost?.[key].plan);
-        expect(sum(rows.slice(0, -1), (row) => inCents(row[key]))).toBe(inCents(cost?.[key].plan));
+        const paid = key === "upfront" ? order[3].money?.atStart : cost?.[key].plan; // with servers for growth
+        expect(rows.at(-1)?.[key]).toBe(paid);
+        expect(sum(rows.slice(0, -1), (row) => inCents(row[key]))).toBe(inCents(paid));
       }
     }),
     {numRuns: tries(60)}
