@@ -68,10 +68,10 @@ test("client limits are held against a restart beside the steady state", () => {
   expect(60 * restartTime.apply(0, 400, 1, 20)).toBe(20); // 400 calls at once at 20 a second
   const wave = (input: ScenarioInput) => limitOf(plan(input, catalog), "client-wave");
   const [old, tuned] = [wave({clusters: 400, capiVersion: "v1.12"}), wave({clusters: 400})];
-  expect(old?.capacity).toBe(10);
+  expect([old?.withoutFlags?.capacity, old?.capacity]).toEqual([10, 20]); // the default, and the longest that a flag sets
   // five times the calls a second: at least the part that waits for the client gets shorter
   expect(old?.withoutFlags?.demand).toBeGreaterThan(tuned?.demand ?? Number.POSITIVE_INFINITY);
-  expect(wave({clusters: 400, syncPeriodMin: 20})?.capacity).toBe(20);
+  expect(wave({clusters: 400, syncPeriodMin: 25})).toMatchObject({capacity: 25, withoutFlags: {capacity: 25}});
 });
 
 test("a fleet that no number of management clusters holds has the most there can be", () => {

@@ -60,11 +60,10 @@ each("demand", has("clusters"), (input, expected) => {
   expect(needed.policy.managementClusters).toBe(expected.n_mgmt);
 });
 
-test("G34: 100,000 machines are ten times what is advised, and ask for nine management clusters by their bytes", () => {
+test("G34: 100,000 machines are ten times what is advised, and five times what was run in one management cluster", () => {
   const {limits} = plan({clusters: 15_000, machines: 100_000, layout: "single", headroomPercent: 0}, catalog);
   const limit = limits.find(({id}) => id === "objects-per-type");
-  // 45,000 of 10,690 bytes and 55,000 of 7,310 are 883 MB of 100; an API server held 12,020 of them
-  expect([limit?.unit, limit?.needs]).toEqual(["MB", 9]);
+  expect([limit?.unit, limit?.needs]).toEqual(["objects", 100_000 / 20_000]);
   expect(100_000 / (catalog.limits.find(({id}) => id === "objects-per-type")?.value ?? 0)).toBe(10);
 });
 

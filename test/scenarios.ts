@@ -33,9 +33,6 @@ function unevenly(names: readonly string[], weights: readonly number[]): Region[
   return names.map((name, index) => ({name, share: Number(((weights[index] ?? 0) / total).toFixed(6)) || 1e-6}));
 }
 
-/** Keeps so much free that a management cluster has 10,000 of the 12,020 Machines that anybody measured in one. */
-export const tenThousandMachines = {headroomPercent: 16.8} as const;
-
 /** Pays for every service and licence that a cloud's plan can have. */
 export const withServices: ScenarioInput = {
   ...{clusters: 100, machines: 600, controlPlaneMachines: 0, hostedControlPlanes: "kamaji", provider: "aws"},

@@ -22,6 +22,8 @@ import {processTime} from "./readings.js";
 import {availabilityOf, type ClusterShape, createClusters, deleteWorkers} from "./workload-clusters.js";
 
 const LOOK_MS = 5_000;
+/** A look lists all clusters, and should be a small part of the load. */
+const LOOK_MS_PER_CLUSTER = 20;
 /** A fleet in which nothing more becomes available for this long will not get there. */
 const STUCK_MS = 15 * 60_000;
 
@@ -31,13 +33,14 @@ export type Progress = (machines: number, seconds: number) => void;
 async function untilAvailable({kubernetes, workspace}: Laboratory, wanted: number, tell = (_machines: number) => {}) {
   let [most, changed] = [0, performance.now()];
   const areAvailable = async () => {
-    const {clusters, machines} = await availabilityOf(kubernetes.apiServer.api);
+    // an API server that the managers keep busy may not answer in time
+    const {clusters, machines} = await availabilityOf(kubernetes.apiServer.api).catch(() => ({clusters: 0, machines: most}));
     if (machines > most) [most, changed] = [machines, performance.now()];
     tell(machines);
     if (performance.now() - changed > STUCK_MS) throw new Error(`${wanted - clusters} clusters do not get available`);
     return clusters === wanted;
   };
-  await waitUntil(areAvailable, workspace.signal, LOOK_MS);
+  await waitUntil(areAvailable, workspace.signal, Math.max(LOOK_MS, LOOK_MS_PER_CLUSTER * wanted));
 }
 
 const isOfManager = ({of}: Figure) => managers.some((name) => name === of);

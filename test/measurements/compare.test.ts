@@ -156,7 +156,7 @@ const beyondAt = (clusters: number, id: string) =>
   rangesAt(clusters).ranges.find(({constant}) => constant.id === id)?.beyond;
 
 test("measuredRanges(plan, catalog) is beyond a range from the first cluster after its end", () => {
-  expect([999, 1_000, 1_001].map((clusters) => beyondAt(clusters, "object-size"))).toEqual([false, false, true]);
+  expect([1_599, 1_600, 1_601].map((clusters) => beyondAt(clusters, "object-size"))).toEqual([false, false, true]);
   expect(beyondAt(50_000, "own-series")).toBe(false);
 });
 

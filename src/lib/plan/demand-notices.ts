@@ -123,12 +123,12 @@ function usedInAll(limit: string, sized: readonly SizedPart[]): number {
 
 const MOST_NAMED = 3;
 
-/** One notice for each unit of the ranges, and one where no fleet of this size has been measured. */
+/** One notice for each unit of the ranges, and one where no fleet of this size was measured. An estimate is one at any size. */
 function extrapolated(plan: Unnoticed, sized: readonly SizedPart[], catalog: Catalog): Notice[] {
   const most = Math.max(...sized.map(({part}) => numberOf(part.clusters)));
   const {value: known, source} = ruleRow(catalog, "measured-clusters");
   const passed = measuredRanges(plan, catalog).flatMap(({constant, here, beyond}) =>
-    beyond ? {...constant, ...here} : []
+    beyond && constant.kind !== "estimate" ? {...constant, ...here} : []
   );
   const notices = groups(passed, ({measuredUnit}) => measuredUnit ?? "").map(([unit, rows]) => {
     const {value = 0, source = ""} = rows[0] ?? {};

@@ -76,11 +76,10 @@ function addCost(plan: PlanValues, notices: () => PlanValues["notices"], catalog
   });
 }
 
-/** The tables as they would be had more machines been measured in one management cluster, and with them their bytes. */
+/** The tables as they would be had more machines been measured in one management cluster. */
 const measuredFurther = once((catalog: Catalog): Catalog => {
   const largestRuns = catalog.largestRuns.map((row) => (row.id === "machine" ? {...row, objects: 1e9} : row));
-  const limits = catalog.limits.map((row) => (row.id === "bytes-per-type" ? {...row, value: 1e9} : row));
-  return {...catalog, largestRuns, limits};
+  return {...catalog, largestRuns};
 });
 
 /** Management clusters that no limit asks for but the end of the measurements are named as that, with their price. */

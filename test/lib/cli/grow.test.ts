@@ -18,11 +18,11 @@ test("headroom grow takes every field as a flag, a JSON file and a table of mile
 
 test("headroom grow fails on a limit that gets over within the horizon, or on a cost", async () => {
   const fleet = "grow --clusters 300 --basis guide --mode linear --per month --clusters-number 10";
-  // 12,020 Machine objects are 601 clusters of 20: over with 610, 31 months after December 2026
+  // the 12,500 machines of a Prism Central are 625 clusters of 20: over with 630, 33 months after December 2026
   const one = `${fleet} --management-clusters 1`;
-  expect((await commandLine(`${one} --horizon 30 --fail-on advice`)).over).toBe("");
-  expect((await commandLine(`${one} --horizon 31 --fail-on advice`)).over).toMatch(
-    /^over: objects-per-type from 2029-07-01, 12,200 Machine objects, tested to 12,020 in storage and to 8,000 under all controllers/
+  expect((await commandLine(`${one} --horizon 32 --fail-on advice`)).over).toBe("");
+  expect((await commandLine(`${one} --horizon 33 --fail-on advice`)).over).toMatch(
+    /^over: prism-vms from 2029-09-01, 12,600 machines of one Prism Central; blogs name 12,500/
   );
   expect((await commandLine(`${fleet} --horizon 21 --fail-on hard`)).over).toBe("");
   const sharded = await commandLine(`${fleet} --horizon 2 --layout sharded --fail-on hard`);

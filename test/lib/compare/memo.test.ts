@@ -78,12 +78,12 @@ test("lastingRow(options) promises a next management cluster only where one come
     const {name, of} = lastingRow(options);
     return [name, ...options.map(of)];
   };
-  // 20 machines a cluster: the 9,617th Machine object comes with cluster 481
-  expect(rowOf({clusters: 300})).toEqual(["Next management cluster", "at 481 clusters"]);
-  expect(rowOf({clusters: 300, layout: "single"})).toEqual(["Outgrown", "at 481 clusters"]);
+  // 20 machines a cluster: the 10,001st machine of a Prism Central comes with cluster 501
+  expect(rowOf({clusters: 300})).toEqual(["Next management cluster", "at 501 clusters"]);
+  expect(rowOf({clusters: 300, layout: "single"})).toEqual(["Outgrown", "at 501 clusters"]);
   expect(rowOf({clusters: 300}, {clusters: 300, layout: "single"})).toEqual([
     "Next management cluster",
-    "at 481 clusters",
-    "at 481 clusters"
+    "at 501 clusters",
+    "at 501 clusters"
   ]);
 });

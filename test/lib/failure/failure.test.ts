@@ -8,7 +8,6 @@ import {rollout} from "../../../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {aws} from "../../priced.js";
-import {tenThousandMachines} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 import {placed, regionsNamed} from "../layout/fleets.js";
 
@@ -67,7 +66,7 @@ test("failureOf(plan) buys what is missing where the others stand, and says so w
 });
 
 test("failureOf(plan) lacks what the plan of two regions needs beyond the two that are left", () => {
-  const fleet = {clusters: 1_500, layout: "regional", fleetController: true, ...tenThousandMachines} as const;
+  const fleet = {clusters: 1_500, layout: "regional", fleetController: true} as const;
   const {rows, planned} = failing({...fleet, regions: regionsNamed(3)});
   const regions = ["r1", "r3"].map((name) => ({name, share: 0.5}));
   const after = plan({...fleet, regions, managementClusters: 2}, catalog);
@@ -215,9 +214,9 @@ test("failureOf(plan) of any fleet adds up: nobody is down and unmanaged at once
 });
 
 test("every view says so where those that take over exceed a limit", () => {
-  // 12,000 Machine objects in the one that is left are tested; 18,000 are not
+  // 3,000 Machine objects in the one that is left are tested; 21,000 are not
   const fleet = (machines: number) => failing({clusters: 300, machines, layout: "multi", managementClusters: 2});
-  const [small, large] = [fleet(3_000), fleet(18_000)];
+  const [small, large] = [fleet(3_000), fleet(21_000)];
   const row = worstFailure(large, "management-cluster");
   expect(row.exceeds).toContainEqual(expect.stringMatching(/Machine objects/));
   expect(row.message).toContain(`That exceeds a limit: ${row.exceeds.join("; ")}.`);

@@ -71,8 +71,8 @@ test("growthOf() finds the first month of every limit by the plans of the months
   }
 });
 
-test("growthOf() dates limit, tier and order by hand: 12,020 Machine objects are 601 clusters of 20", () => {
-  // 300 clusters and 10 more a month: 490 after 19 months are beyond 80 %, 510 after 21 are XL, 610 after 31 are over
+test("growthOf() dates limit, tier and order by hand: 12,500 machines of a Prism Central are 625 clusters of 20", () => {
+  // 300 clusters and 10 more a month: 500 after 20 months are 80 %, 510 after 21 are XL, 630 after 33 are over
   const input = {
     mode: "linear",
     per: "month",
@@ -82,12 +82,12 @@ test("growthOf() dates limit, tier and order by hand: 12,020 Machine objects are
     purchaseMonths: 1
   } as const;
   const {limits, tiers} = growthOf({clusters: 300, basis: "guide", managementClusters: 1, ...input}, catalog, TODAY);
-  const objects = limits.find(({id}) => id === "objects-per-type");
-  expect(objects?.tight).toMatchObject({month: 19, date: "2028-07-01", orderBy: "2028-04-17"});
-  // December 2026 and 31 months; May 1 less 14 days
-  expect(objects?.over).toMatchObject({month: 31, date: "2029-07-01", orderBy: "2029-04-17", late: false});
+  const machines = limits.find(({id}) => id === "prism-vms");
+  expect(machines?.tight).toMatchObject({month: 20, date: "2028-08-01", orderBy: "2028-05-18"});
+  // December 2026 and 33 months; July 1 less 14 days
+  expect(machines?.over).toMatchObject({month: 33, date: "2029-09-01", orderBy: "2029-06-17", late: false});
   expect(tiers).toMatchObject([{month: 21, date: "2028-09-01", orderBy: "2028-06-17", from: "large", to: "xl"}]);
-  expect(limits[0]?.id).toBe("clusters-per-management-cluster"); // over in the same month, with 610 of 600
+  expect(limits[0]?.id).toBe("clusters-per-management-cluster"); // over two months before, with 610 of 600
 });
 
 test("growthOf() orders what a step needs with the purchase that brings it, also where that is made for months ahead", () => {

@@ -15,7 +15,6 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatNumber, formatUsd} from "../../../src/lib/text/format.js";
 import {catalog} from "../../library.js";
 import {aws, catalogs as books, onprem} from "../../priced.js";
-import {tenThousandMachines} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
 const DECEMBER = "2026-12-21";
@@ -28,7 +27,6 @@ test("hosts that a shrinking fleet does without are paid off as the others are, 
       basis: "larger",
       hosts: "new",
       startsOnDelivery: false,
-      ...tenThousandMachines,
       prices: {"onprem/object-usd-per-tb-month": 3.6}, // no hard drives, so that there are hosts alone
       clustersPercent: -30,
       horizon: 61
@@ -320,7 +318,7 @@ const onAws = {
   provider: "aws",
   priceBook: "aws",
   commitment: "1yr",
-  ...tenThousandMachines
+  headroomPercent: 50 // 10,000 of the 20,000 Machines that were run
 } as const;
 
 test("a purchase in a cloud is the machines to order and those that they replace, for what their terms cost, by hand", () => {

@@ -55,9 +55,9 @@ test("two hosts do not keep three members of etcd apart, and no number of small 
 
 test("a limit is enough for what may be used of it, by hand", () => {
   const rows = rowsOf({clusters: 60});
-  // 80 % of 12,020 Machines and of the 12,500 of a Prism Central, at 20 for each cluster; 80 % of 10,000 namespaces
+  // 80 % of 20,000 Machines and of the 12,500 of a Prism Central, at 20 for each cluster; 80 % of 10,000 namespaces
   expect(["objects-per-type", "prism-vms", "namespaces"].map((id) => rows.find((row) => row.id === id))).toMatchObject([
-    {used: 1_200, capacity: 9_616, clusters: 480},
+    {used: 1_200, capacity: 16_000, clusters: 800},
     {used: 1_200, capacity: 10_000, clusters: 500},
     {used: 60, capacity: 8_000, clusters: 8_000}
   ]);
@@ -65,11 +65,11 @@ test("a limit is enough for what may be used of it, by hand", () => {
 
 test("a number of management clusters that is set ends at its limit, and a step says so once", () => {
   const ahead = grown({clusters: 450, layout: "single"});
-  // 450 × 1.2^(5/12) = 486 is the first beyond 480
+  // 450 × 1.2^(7/12) = 501 is the first beyond the 500 of a Prism Central
   expect(actionsOf(ahead, ahead.catalog).filter(({kind}) => kind === "limit")).toMatchObject([
-    {neededBy: "2027-06-01", reason: "objects-per-type", what: "Plan more management clusters"}
+    {neededBy: "2027-08-01", reason: "prism-vms", what: "Plan more management clusters"}
   ]);
-  expect(roomAhead(ahead).months.at(-1)?.room).toBe(480);
+  expect(roomAhead(ahead).months.at(-1)?.room).toBe(500);
 });
 
 test("a running cluster has the room of its nodes and of its quota, and steps that change these", () => {
@@ -88,8 +88,8 @@ test("a running cluster has the room of its nodes and of its quota, and steps th
 
 test("a fleet whose machines grow alone runs out of room while its clusters stay", () => {
   const ahead = growthOf({clusters: 400, clustersPercent: 0, machinesPercent: 30}, catalogOf({}), TODAY);
-  // 8,000 × 1.3^(9/12) = 9,740 machines are the first beyond 9,616, which at 24.35 for each cluster are 394 clusters
-  expect(roomAhead(ahead).shortages.find(({kind}) => kind === "management")).toMatchObject({month: 9, clusters: 394});
+  // 8,000 × 1.3^(11/12) = 10,175 machines are the first beyond 10,000, which at 25.44 for each cluster are 393 clusters
+  expect(roomAhead(ahead).shortages.find(({kind}) => kind === "management")).toMatchObject({month: 11, clusters: 393});
 });
 
 test("a fleet that needs no plan is told so, unless it is to grow out of that", () => {
@@ -104,7 +104,7 @@ test("a fleet that needs no plan is told so, unless it is to grow out of that", 
 test("the JSON of a plan has the rows of its growth, beside what it had", () => {
   const input = {to: 200, by: "2028-12-01", free: {vcpu: 64, memoryGiB: 256}, centraliseMetrics: true};
   const {room} = planFile(plan(input, catalogOf(input)), catalogOf(input), undefined, TODAY);
-  expect(room).toEqual({freePercent: 20, clusters: 480, next: expect.anything(), ...roomAhead(grown(input))});
+  expect(room).toEqual({freePercent: 20, clusters: 500, next: expect.anything(), ...roomAhead(grown(input))});
 });
 
 /** Whether a plan asks for no more than the purchases and management clusters until a month have brought. */

@@ -179,12 +179,12 @@ test("upgrades go from the canary over test and the smallest region to the rest"
 });
 
 test("the number follows the rule that the page says: demand divided by what may be used, rounded up", () => {
-  // one machine a cluster would be decided by the most clusters; 12,020 Machines were measured, and a fifth stays free
-  for (const machines of [9_616, 9_620, 30_000, 77_000]) {
+  // one machine a cluster would be decided by the most clusters; 20,000 Machines were measured, and a fifth stays free
+  for (const machines of [16_000, 16_020, 30_000, 77_000]) {
     const input = {clusters: Math.round(machines / 20), machines, platform: "cluster-api", provider: "aws"} as const;
     const {management, rule} = adviceFor(input, catalog);
-    expect(management.clusters).toBe(Math.ceil(machines / 9_616));
-    expect(rule).toContain(machines > 9_616 ? `limits ask for ${management.clusters}` : "the answers decide");
+    expect(management.clusters).toBe(Math.ceil(machines / 16_000));
+    expect(rule).toContain(machines > 16_000 ? `limits ask for ${management.clusters}` : "the answers decide");
   }
 });
 

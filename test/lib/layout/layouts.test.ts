@@ -7,7 +7,6 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {checkScenario} from "../../../src/lib/scenario/file.js";
 import {clusterctlLimit} from "../../../src/lib/sizing/recovery.js";
 import {catalog} from "../../library.js";
-import {tenThousandMachines} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 import {placed, regionsNamed} from "./fleets.js";
 
@@ -29,7 +28,7 @@ function numbersIn(value: unknown, path = ""): [string, number][] {
 
 test("layoutsOf(input) at 500 and 501 clusters in three regions: from single to regional", () => {
   const current = (clusters: number) =>
-    optionsOf({clusters, regions: regionsNamed(3), ...tenThousandMachines}).find(({isCurrent}) => isCurrent)?.id;
+    optionsOf({clusters, regions: regionsNamed(3)}).find(({isCurrent}) => isCurrent)?.id;
   expect([current(500), current(501)]).toEqual(["single", "regional"]);
 });
 
@@ -41,7 +40,7 @@ test("layoutsOf(input) offers what the fleet has by itself as that, whatever is 
 });
 
 test("layoutsOf(input) loses a third of 1,500 clusters with one of three regions, and a tenth of 15,000 in ten", () => {
-  expect(table({clusters: 1_500, regions: regionsNamed(3), ...tenThousandMachines})).toEqual([
+  expect(table({clusters: 1_500, regions: regionsNamed(3)})).toEqual([
     ["single", 1, 1, 1],
     ["sharded", 1, 1, 1],
     ["multi", 3, 0.3333, 1],

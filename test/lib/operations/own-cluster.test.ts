@@ -115,6 +115,6 @@ test("judgeCluster(own, plan) mends first the nodes that are short first, and kn
     ...short.map((isWorker) => (isWorker ? "worker" : "control-plane")),
     "objects-per-type"
   ]);
-  // 80 % of the 12,020 Machines that were tested, at 20 in each cluster
-  expect(mends.find(({setting}) => setting === "objects-per-type")?.problem).toContain("room for 480 clusters");
+  // 80 % of the 20,000 Machines that were tested, at 20 in each cluster
+  expect(mends.find(({setting}) => setting === "objects-per-type")?.problem).toContain("room for 800 clusters");
 });

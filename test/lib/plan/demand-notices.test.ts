@@ -26,13 +26,12 @@ test("a limit that the flags of the plan lift is fine, with what happens without
   expect(wave).toMatchObject({status: "ok", withoutFlags: {status: "over"}});
   expect(limitVerdict(limits, catalog)).toMatchObject({
     status: "ok",
-    message:
-      "Far from any limit: 6,000 Machine objects, tested to 12,020 in storage and to 8,000 under all controllers."
+    message: "Far from any limit: 6,000 machines of one Prism Central; blogs name 12,500, so ask Nutanix."
   });
   expect(notices.filter(({code}) => code === "flags-needed").map(({message}) => message)).toEqual([
     "Set the flags of this plan: without them a restart of the core controller takes 18 minutes; it should take less than 10."
   ]);
-  const fixed = plan({clusters: 300, capiVersion: "v1.4"}, catalog).limits; // no flag raises its limit
+  const fixed = plan({clusters: 400, capiVersion: "v1.4"}, catalog).limits; // no flag raises its limit
   expect(fixed.find(({id}) => id === "client-wave")?.status).toBe("over");
 });
 
@@ -51,19 +50,19 @@ test("plan() names the limit that raised the number of management clusters, not 
   expect(limits[0]).toMatchObject({id: "client-wave", status: "over"});
   const said = notices.find(({code}) => code === "raised-by-limit")?.message;
   expect(said).toBe(
-    `There are ${management.clusters} management clusters since fewer would use too much of a limit: objects of one type. They all have the same standard size.`
+    `There are ${management.clusters} management clusters since fewer would use too much of a limit: machines of one Prism Central. They all have the same standard size.`
   );
 });
 
-// 10,000 machines are more than 80 % of the 12,020 that were measured, and far from every other limit
+// 17,000 machines are more than 80 % of the 20,000 that were measured, and far from every other limit
 test("plan() names a management cluster that only the end of the measurements asks for, with what it costs over one", () => {
-  const fleet = {clusters: 500, machines: 10_000, provider: "aws", priceBook: "aws"} as const;
+  const fleet = {clusters: 500, machines: 17_000, provider: "aws", priceBook: "aws"} as const;
   const said = ({notices}: Plan) =>
     notices.flatMap(({code, message}) => (code === "not-measured-further" ? message : []));
   const [two, one] = [plan(fleet, aws), plan({...fleet, managementClusters: 1}, aws)];
   const usd = Math.round((two.cost?.month.plan ?? 0) - (one.cost?.month.plan ?? 0));
   const why =
-    "Of the 2 management clusters, 1 is there only because nobody has measured more than 12,020 Machine objects in one.";
+    "Of the 2 management clusters, 1 is there only because nobody has measured more than 20,000 Machine objects in one.";
   expect(said(two)).toEqual([`${why} That costs ${usd.toLocaleString("en")} USD a month.`]);
   expect(said(plan(fleet, catalog))).toEqual([why]);
   expect(said(one)).toEqual([]);

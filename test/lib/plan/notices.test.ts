@@ -60,7 +60,8 @@ test("nothing is extrapolated up to the largest fleet that ran under all manager
   const said = (input: ScenarioInput) =>
     notices({basis: "demand", ...input}).filter(({code}) => code === "extrapolated");
   for (const provider of ["in-memory", "nutanix", "aws"] as const) {
-    for (const clusters of [1, 60, 1_000]) expect(said({clusters, machines: 8 * clusters, provider})).toEqual([]);
+    for (const clusters of [1, 60, 1_600]) expect(said({clusters, machines: 8 * clusters, provider})).toEqual([]);
   }
-  expect(said({clusters: 1_000, machines: 8_001})).toHaveLength(1);
+  const inOne = (clusters: number, machines: number) => said({clusters, machines, layout: "single"}).length;
+  expect([inOne(200, 20_000), inOne(200, 20_001), inOne(1_600, 12_800), inOne(1_601, 12_800)]).toEqual([0, 1, 0, 1]);
 });

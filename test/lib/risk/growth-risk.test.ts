@@ -31,9 +31,9 @@ test("bands of each drawn month are those of that month's plan", () => {
   }
 });
 
-test("a rate of 10 to 40 % a year takes the fleet over 12,020 Machine objects as often as the draws of the rate say", () => {
-  // 9,616 machines pass 12,020 within two years where (1 + r)^2 > 1.25, so above 11.8 % a year
-  const input = {clusters: 400, machines: 9_616, layout: "single"} as const;
+test("a rate of 10 to 40 % a year takes the fleet over 20,000 Machine objects as often as the draws of the rate say", () => {
+  // 16,000 machines pass 20,000 within two years where (1 + r)^2 > 1.25, so above 11.8 % a year
+  const input = {clusters: 400, machines: 16_000, layout: "single"} as const;
   const growth = growthOf(input, {horizon: 24, clustersPercent: 20});
   const marks = {"growth/clustersPercent": {kind: "quantiles", p10: 5, p50: 11.8034, p90: 40} as const};
   const {over, bands} = growthRisk(growth, catalog, {...certainAsData, draws: 400, marks});

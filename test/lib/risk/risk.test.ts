@@ -38,9 +38,9 @@ test("a fleet of 60 to 400 clusters, evenly likely at 100, is of another tier as
 });
 
 test("a limit is over as often as its draws are above 1, and one of them binds in each draw", () => {
-  const {risk} = riskOf({clusters: 420, machines: 11_900, layout: "single"}, catalog, {...certainAsData, draws: 1_000});
+  const {risk} = riskOf({clusters: 420, machines: 19_800, layout: "single"}, catalog, {...certainAsData, draws: 1_000});
   const objects = risk.limits.find(({id}) => id === "objects-per-type");
-  expect(objects?.plan).toBeCloseTo(0.99, 2); // of 12,020
+  expect(objects?.plan).toBeCloseTo(0.99, 2); // of 20,000
   expect(risk.limits.reduce((sum, {binding}) => sum + binding, 0)).toBeCloseTo(1, 9);
   expect(risk.results.month).toBeUndefined(); // without prices a plan has no cost
 });

@@ -13,20 +13,20 @@ const limit = ({limits}: Plan, id: string) => limits.find((row) => row.id === id
 const over = ({limits}: Plan, name?: string) =>
   limits.filter((row) => row.status === "over" && (!name || row.class === name)).map(({id}) => id);
 
-/** The most Machines that an API server held in a published measurement: 1,000 clusters with 12,020 machines. */
-const machinesRun = 12_020;
+/** The most Machines that ran under all managers: 200 clusters of 100. */
+const machinesRun = 20_000;
 
-test("500 clusters of 20 machines in one use 83 % of the Machines that anybody measured and 6.9 % of etcd", () => {
+test("500 clusters of 20 machines in one use half of the Machines that anybody measured and 6.9 % of etcd", () => {
   const planned = planOf({clusters: 500, machines: 10_000, headroomPercent: 0});
   expect(limit(planned, "objects-per-type")).toMatchObject({
     utilisation: 10_000 / machinesRun,
     usable: machinesRun,
-    status: "tight",
+    status: "ok",
     of: "Machine",
     source: "capi-measured"
   });
   expect(limit(planned, "etcd-db")?.utilisation).toBeCloseTo((12 + 1.2 * (244.56 + 40 * 500 * 0.0057)) / 6_442.45, 4);
-  expect(planned.binding).toBe("objects-per-type");
+  expect(planned.binding).toBe("prism-vms"); // 80 % of 12,500
 });
 
 test("15,000 clusters and 100,000 machines in one management cluster are over by a hard limit", () => {
@@ -50,14 +50,14 @@ test("hard limits raise an automatic number of management clusters to the least 
   expect(planOf({...input, basis: "guide"}).management.raised).toBe(false);
 });
 
-// 80 % of 12,020 Machines are 9,616: 480 clusters of 20 have 9,600 of them, 481 have 9,620
+// 80 % of 20,000 Machines are 16,000: 800 clusters of 20
 test("an automatic number of management clusters keeps free what it is asked to", () => {
   const managers = (clusters: number, headroomPercent?: number) =>
-    planOf({clusters, machines: 20 * clusters, ...(headroomPercent !== undefined && {headroomPercent})}).management
+    planOf({clusters, machines: 20 * clusters, provider: "aws", ...(headroomPercent !== undefined && {headroomPercent})}).management
       .clusters;
-  expect([480, 481].map((clusters) => managers(clusters))).toEqual([1, 2]);
-  expect([601, 602].map((clusters) => managers(clusters, 0))).toEqual([1, 2]); // 12,020 and 12,040 Machines
-  expect([300, 301].map((clusters) => managers(clusters, 50))).toEqual([1, 2]); // 6,010 may be used
+  expect([800, 801].map((clusters) => managers(clusters))).toEqual([1, 2]);
+  expect([1_000, 1_001].map((clusters) => managers(clusters, 0))).toEqual([1, 2]);
+  expect([500, 501].map((clusters) => managers(clusters, 50))).toEqual([1, 2]);
   const planned = planOf({clusters: 500, machines: 10_000});
   expect(planned.limits.every(({utilisation}) => utilisation <= 0.8)).toBe(true);
 });

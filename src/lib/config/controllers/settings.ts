@@ -46,7 +46,14 @@ function syncSettings(shipped: ShippedManager, context: ConfigContext): ConfigVa
     const why = `min(${syncPeriodMin}, ${limit.minutes}): ${limit.reason}`;
     return [setting(context, {component, name, value: `${limit.minutes}m`, why, source: limit.source})];
   }
-  const why = "The sync period of the scenario, the same in every manager";
+  const restart = largestDemand(context).controllers.find(({id}) => id === shipped.manager)?.tunedRestartMinutes;
+  const catchUp = Math.ceil(restart?.likely ?? 0);
+  const longest = inNumbers(() => ruleValue(context.catalog, "longest-sync-period"));
+  if (catchUp > syncPeriodMin && longest > syncPeriodMin) {
+    const why = `min(${longest}, 2 × ${catchUp}): twice the minutes of a restart, so that it ends before the next resync`;
+    return [setting(context, {component, name, value: `${Math.min(longest, 2 * catchUp)}m`, why, source: "headroom"})];
+  }
+  const why = "The sync period of the scenario";
   const explain = "scenario.syncPeriodMin";
   return [setting(context, {component, name, value: `${syncPeriodMin}m`, why, source: "headroom", explain})];
 }

@@ -258,10 +258,10 @@ test("alertRules(plan) takes bounds from the plan: fsync, quota, peers, batches,
     "etcd-commit": 0.025,
     "etcd-size-high": 0.75,
     "etcd-peer-latency": 0.05,
-    "objects-per-type": 12_020
+    "objects-per-type": 20_000
   });
   expect(bounds({clusters: 300, rttMs: 80})).toMatchObject({"etcd-peer-latency": 0.16});
-  expect(bounds({...fleets.regional, basis: "guide"})).toMatchObject({"objects-per-type": 16_500});
+  expect(bounds({clusters: 900, machines: 30_000, layout: "single"})).toMatchObject({"objects-per-type": 33_000});
 });
 
 test("alertRules(plan) lets machines and clusters wait for their batch once, however many start one after the other", () => {
