@@ -120,10 +120,10 @@ test("Argo CD takes what it was measured to need for 30,000 applications, as a p
   covers("10,000, taken for the line", argoCd({platform: "argo-cd"}), {vcpu: 8, memoryGiB: 32}, 2.5);
 });
 
-test("a fleet that grows from 10 to 2,000 clusters asks for more at least five times, and each time by a formula", () => {
+test("a management cluster that grows from 10 to 2,000 clusters asks for more at least five times, and each time by a formula", () => {
   const sizes = new Map<string, Plan>();
   for (let clusters = 10; clusters <= 2_000; clusters += 10) {
-    const planned = planOf({clusters});
+    const planned = planOf({clusters, layout: "single"});
     const {vcpu, memoryGiB} = sizeOf(planned);
     if (!sizes.has(`${vcpu} ${memoryGiB}`)) sizes.set(`${vcpu} ${memoryGiB}`, planned);
   }

@@ -103,7 +103,7 @@ test("growthOf() orders what a step needs with the purchase that brings it, also
   const bringing = purchases.find(({month, lastsTo}) => month <= 21 && lastsTo >= 21);
   expect(bringing?.added.nodes).toBeGreaterThan(0);
   expect(tiers).toMatchObject([{date: "2028-09-01", orderBy: bringing?.orderBy, purchase: bringing?.number}]);
-  const clouds = growthOf({clusters: 300, priceBook: "aws", provider: "aws"}, aws, TODAY);
+  const clouds = growthOf({clusters: 500, priceBook: "aws", provider: "aws"}, aws, TODAY);
   expect(clouds.rises.length).toBeGreaterThan(0);
   for (const {date, orderBy, purchase} of clouds.rises) {
     expect(orderBy).toBe(date);

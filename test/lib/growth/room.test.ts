@@ -65,9 +65,9 @@ test("a limit is enough for what may be used of it, by hand", () => {
 
 test("a number of management clusters that is set ends at its limit, and a step says so once", () => {
   const ahead = grown({clusters: 450, layout: "single"});
-  // 450 × 1.2^(7/12) = 501 is the first beyond the 500 of a Prism Central
+  // 450 × 1.2^(8/12) = 508 is the first beyond the 500 of a Prism Central
   expect(actionsOf(ahead, ahead.catalog).filter(({kind}) => kind === "limit")).toMatchObject([
-    {neededBy: "2027-08-01", reason: "prism-vms", what: "Plan more management clusters"}
+    {neededBy: "2027-09-01", reason: "prism-vms", what: "Plan more management clusters"}
   ]);
   expect(roomAhead(ahead).months.at(-1)?.room).toBe(500);
 });

@@ -113,8 +113,8 @@ test("judgeCluster(own, plan) mends first the nodes that are short first, and kn
   const short = room.filter(({id}) => id.startsWith("machines/")).map(({name}) => /workers/.test(name));
   expect(mends.filter(({command}) => !command).map(({setting}) => setting)).toEqual([
     ...short.map((isWorker) => (isWorker ? "worker" : "control-plane")),
-    "objects-per-type"
+    "prism-vms"
   ]);
-  // 80 % of the 20,000 Machines that were tested, at 20 in each cluster
-  expect(mends.find(({setting}) => setting === "objects-per-type")?.problem).toContain("room for 800 clusters");
+  // 80 % of the 12,500 machines of a Prism Central, at 20 in each cluster
+  expect(mends.find(({setting}) => setting === "prism-vms")?.problem).toContain("room for 500 clusters");
 });

@@ -56,7 +56,7 @@ test("plan() names the limit that raised the number of management clusters, not 
 
 // 17,000 machines are more than 80 % of the 20,000 that were measured, and far from every other limit
 test("plan() names a management cluster that only the end of the measurements asks for, with what it costs over one", () => {
-  const fleet = {clusters: 500, machines: 17_000, provider: "aws", priceBook: "aws"} as const;
+  const fleet = {clusters: 400, machines: 17_000, provider: "aws", priceBook: "aws"} as const;
   const said = ({notices}: Plan) =>
     notices.flatMap(({code, message}) => (code === "not-measured-further" ? message : []));
   const [two, one] = [plan(fleet, aws), plan({...fleet, managementClusters: 1}, aws)];
@@ -66,5 +66,5 @@ test("plan() names a management cluster that only the end of the measurements as
   expect(said(two)).toEqual([`${why} That costs ${usd.toLocaleString("en")} USD a month.`]);
   expect(said(plan(fleet, catalog))).toEqual([why]);
   expect(said(one)).toEqual([]);
-  expect(said(plan({...fleet, policyCap: 250}, aws))).toEqual([]); // one's own cap asks for two as well
+  expect(said(plan({...fleet, policyCap: 200}, aws))).toEqual([]); // one's own cap asks for two as well
 });

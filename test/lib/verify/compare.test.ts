@@ -140,7 +140,7 @@ test("verdict(plan, results) never says met where an alert of the plan would fir
 test("measuredAgainst(plan, answers) takes the management cluster that is named, and the largest otherwise", () => {
   const regional = plan(
     {
-      clusters: 700,
+      clusters: 800,
       regions: [
         {name: "us", share: 0.7},
         {name: "eu", share: 0.3}
