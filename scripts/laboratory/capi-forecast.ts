@@ -16,13 +16,13 @@ const library = await loadCatalog(readData);
 const {catalog} = library;
 
 /** Beside what the model sizes: the controller manager, and workload clusters in the provider's memory. */
-const [OTHERS_GIB, OTHERS_MIB_PER_MACHINE] = [0.2, 0.25];
+const [OTHERS_GIB, OTHERS_MIB_PER_CLUSTER, OTHERS_MIB_PER_MACHINE] = [0.2, 1.9, 0.05];
 
 /** GiB that all programs take at their peak; copies come with a restart of the API server, which ends its history. */
 export function memoryFor(fleet: Fleet, areCopies: boolean): number {
   return sum(plan(fleetOf(fleet), catalog).demand.managementClusters, (demand) => {
     const apiGB = areCopies ? demand.apiServerRestartMemoryGB : demand.apiServerMemoryGB;
-    const others = OTHERS_GIB + (OTHERS_MIB_PER_MACHINE * fleet.machines) / 1_024;
+    const others = OTHERS_GIB + (OTHERS_MIB_PER_CLUSTER * fleet.clusters + OTHERS_MIB_PER_MACHINE * fleet.machines) / 1_024;
     return (apiGB.likely * 1e9) / 2 ** 30 + demand.etcdMemoryGiB.likely + demand.controllerMemoryGiB.likely + others;
   });
 }

@@ -113,8 +113,8 @@ export async function measureCapi(options: CapiOptions, report: Report): Promise
 const CREATION_CPU_SECONDS = 3.6;
 /** The machines of a control plane come one by one, however idle the cores are. */
 const IN_TURN_SECONDS = 95;
-/** To copy a machine and have the provider bring it back, measured with 4,000 on two cores. */
-const COPY_SECONDS = 0.08;
+/** To copy a machine and have the provider bring it back, measured with 12,800 on two cores. */
+const COPY_SECONDS = 0.03;
 /** Of a step beside the work on its machines and the watch at rest: starts, empty queues, counting the store. */
 const OVERHEAD_SECONDS = 150;
 
