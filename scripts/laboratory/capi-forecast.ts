@@ -22,7 +22,8 @@ const [OTHERS_GIB, OTHERS_MIB_PER_CLUSTER, OTHERS_MIB_PER_MACHINE] = [0.2, 1.9, 
 export function memoryFor(fleet: Fleet, areCopies: boolean): number {
   return sum(plan(fleetOf(fleet), catalog).demand.managementClusters, (demand) => {
     const apiGB = areCopies ? demand.apiServerRestartMemoryGB : demand.apiServerMemoryGB;
-    const others = OTHERS_GIB + (OTHERS_MIB_PER_CLUSTER * fleet.clusters + OTHERS_MIB_PER_MACHINE * fleet.machines) / 1_024;
+    const others =
+      OTHERS_GIB + (OTHERS_MIB_PER_CLUSTER * fleet.clusters + OTHERS_MIB_PER_MACHINE * fleet.machines) / 1_024;
     return (apiGB.likely * 1e9) / 2 ** 30 + demand.etcdMemoryGiB.likely + demand.controllerMemoryGiB.likely + others;
   });
 }

@@ -34,7 +34,10 @@ async function untilAvailable({kubernetes, workspace}: Laboratory, wanted: numbe
   let [most, changed] = [0, performance.now()];
   const areAvailable = async () => {
     // an API server that the managers keep busy may not answer in time
-    const {clusters, machines} = await availabilityOf(kubernetes.apiServer.api).catch(() => ({clusters: 0, machines: most}));
+    const {clusters, machines} = await availabilityOf(kubernetes.apiServer.api).catch(() => ({
+      clusters: 0,
+      machines: most
+    }));
     if (machines > most) [most, changed] = [machines, performance.now()];
     tell(machines);
     if (performance.now() - changed > STUCK_MS) throw new Error(`${wanted - clusters} clusters do not get available`);

@@ -1,6 +1,6 @@
 60 clusters on own hosts:
   plan:
-    - "60 clusters and 1,200 machines need one management cluster: 7 virtual machines with 44 vCPU and 176 GiB. Far from any limit: 1,200 Machine objects, tested to 12,020 in storage and to 8,000 under all controllers."
+    - "60 clusters and 1,200 machines need one management cluster: 7 virtual machines with 44 vCPU and 176 GiB. Far from any limit: 1,200 machines of one Prism Central; blogs name 12,500, so ask Nutanix."
     - This plan costs 180 USD a month on your own hardware. Licences are not entered. 1 price differs from the price book.
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
@@ -41,7 +41,7 @@
           site: No impact
           management-cluster: 60 clusters cannot be changed for 75 min; restored from a backup
           region: 60 clusters down; restored from a backup
-        lasts: at 481 clusters
+        lasts: at 501 clusters
         next: Next management cluster
         obstacle: ""
       - letter: b
@@ -74,7 +74,7 @@
           site: No impact
           management-cluster: 30 clusters cannot be changed for 33 min; restored elsewhere from a backup
           region: 60 clusters down; restored from a backup
-        lasts: at 962 clusters
+        lasts: at 1,001 clusters
         next: Outgrown
         obstacle: ""
     unknowns:
@@ -101,7 +101,7 @@
     - --max-concurrent-reconciles is its only concurrency flag; an unknown flag stops it at start.
     - "10 at a time, 300 s between them, until 60 clusters are there: 6 batches in all."
     - "etcd below 6 GiB, reconcile p99 below 30 s, mutating calls below 1,000 ms p99, queues below 50: stop when one is passed."
-    - "What was reached, how long it took, what came nearest to its limit: this plan expects 10 % of the nearest one."
+    - "What was reached, how long it took, what came nearest to its limit: this plan expects 9.6 % of the nearest one."
     - clusterctl move, a namespace at a time; its client is limited to 500 calls a second.
     - Of all 60 clusters, with Flux or Argo CD.
     - PagerDuty, Opsgenie or what you have; critical ones wake somebody, warnings do not.
@@ -132,7 +132,7 @@
     - below 5 min; 60 s as set
     - below 80 %
     - of 60 clusters and 1,200 machines planned
-    - "this plan says: Objects of one type"
+    - "this plan says: Machines of one Prism Central"
     - export them before the retention of 15 days is over
     - put the measured counts into this workbook
     - the page Limits says what breaks next
@@ -155,7 +155,7 @@
   workload: "A cluster of 20 nodes is far from any limit. With 600 pods it needs 1 API server for its requests, 3 DNS replicas and a /19 for its pods. Nearest limit: Pods of a node (soft limit), 38 % used."
 700 clusters in two regions of AWS:
   plan:
-    - "700 clusters and 14,000 machines get 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge with 88 vCPU and 352 GiB. Nearest limit: 7,000 Machine objects, tested to 12,020 in storage and to 8,000 under all controllers."
+    - "700 clusters and 14,000 machines get 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge with 88 vCPU and 352 GiB. Far from any limit: 31,500 custom resources; Kubernetes recommends at most 80,000."
     - This plan costs 3,360 USD a month on AWS. Licences are not entered. Bought in us-east-1 and eu-west-1, on demand.
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
@@ -189,11 +189,11 @@
           atStart: 0
           ownAtStart: 0
           eachMonth: 3360.4
-          lastMonth: 6706.8
+          lastMonth: 4899.4
           ownEachMonth: 0
-          allMonths: 184900
+          allMonths: 155430
           later: 0
-          total: 184900
+          total: 155430
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -204,22 +204,21 @@
           forGrowth: 0
         actions:
           - "Now: Start 8 × m6a.2xlarge and 6 × m6a.xlarge (for 700 clusters)"
-          - "Now: See to your quotas (Ask AWS in us-east-1 for 89,628 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways in each zone, 607 Network Load Balancers, 52 DescribeInstances calls a second, 12,114 network interfaces and 3,035 security groups, if you have not done so yet. Other regions need their own. That is for a fleet of 1,210 workload clusters in December 2029, and all that manages it.)"
+          - "Now: See to your quotas (Ask AWS in us-east-1 for 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways in each zone, 606 Network Load Balancers, 52 DescribeInstances calls a second, 12,109 network interfaces and 3,030 security groups, if you have not done so yet. Other regions need their own. That is for a fleet of 1,210 workload clusters in December 2029, and all that manages it.)"
+          - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 740 clusters)"
           - "By April 2027: Replace CAPA v2.13 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
-          - "By May 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in May 2027, beyond 749 clusters)"
           - "By August 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in August 2027, beyond 784 clusters)"
-          - "By September 2028: Set up 2 more management clusters in us-east-1 and eu-west-1 (Machine objects come near the most that was tested in September 2028, beyond 961 clusters)"
-          - "By September 2028: Order 12 × m6a.xlarge and 6 × m6a.2xlarge in place of 6 × r6i.xlarge (Machine objects come near the most that was tested in September 2028, beyond 961 clusters)"
-        survives: "Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. After the loss of a management cluster, those that take over go beyond a limit: 14,000 Machine objects, tested to 12,020 in storage and to 8,000 under all controllers."
+          - "By February 2029: Order 2 × m6a.2xlarge (memory of the workers runs out in February 2029, beyond 1,026 clusters)"
+        survives: Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware.
         managedAfter:
           - site
           - management-cluster
           - region
         losses:
           site: No impact
-          management-cluster: 350 clusters cannot be changed for 65 min; restored elsewhere from a backup, with more hardware and 1 limit exceeded
+          management-cluster: 350 clusters cannot be changed for 65 min; restored elsewhere from a backup, with more hardware
           region: 350 clusters down; the others stay managed
-        lasts: at 962 clusters
+        lasts: at 1,423 clusters
         next: Next management cluster
         obstacle: ""
       - letter: b
@@ -227,12 +226,50 @@
         money:
           atStart: 0
           ownAtStart: 0
-          eachMonth: 3198.3
-          lastMonth: 7710.4
+          eachMonth: 2608.3
+          lastMonth: 4899.4
           ownEachMonth: 0
-          allMonths: 195780
+          allMonths: 153930
           later: 0
-          total: 195780
+          total: 153930
+          until: 2029-12-01
+          months: 36
+          toClusters: 1210
+          servers: 0
+          isOnHosts: false
+          lacksNetwork: false
+          lacksLicences: true
+          forGrowth: 0
+        actions:
+          - "Now: Start 7 × m6a.2xlarge and 3 × r6i.xlarge (for 700 clusters)"
+          - "Now: See to your quotas (Ask AWS in us-east-1 for 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways in each zone, 606 Network Load Balancers, 52 DescribeInstances calls a second, 12,109 network interfaces and 3,030 security groups, if you have not done so yet. Other regions need their own. That is for a fleet of 1,210 workload clusters in December 2029, and all that manages it.)"
+          - "By February 2027: Set up 1 more management cluster in eu-west-1 (the management cluster is full (custom resources) in February 2027, beyond 711 clusters)"
+          - "By February 2027: Order 6 × m6a.xlarge and 1 × m6a.2xlarge in place of 3 × r6i.xlarge (the management cluster is full (custom resources) in February 2027, beyond 711 clusters)"
+          - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 741 clusters)"
+          - "By April 2027: Replace CAPA v2.13 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
+          - "By August 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in August 2027, beyond 784 clusters)"
+          - "By February 2029: Order 2 × m6a.2xlarge (memory of the workers runs out in February 2029, beyond 1,027 clusters)"
+        survives: Fleet management survives the loss of a zone, but not of a management cluster or a region.
+        managedAfter:
+          - site
+        losses:
+          site: No impact
+          management-cluster: 700 clusters cannot be changed for 2.3 h; restored from a backup
+          region: 350 clusters down; 350 clusters cannot be changed for 2.3 h; restored from a backup
+        lasts: at 712 clusters
+        next: Next management cluster
+        obstacle: ""
+      - letter: c
+        name: ""
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 3198.3
+          lastMonth: 4660.6
+          ownEachMonth: 0
+          allMonths: 147810
+          later: 0
+          total: 147810
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -243,25 +280,24 @@
           forGrowth: 0
         actions:
           - "Now: Start 8 × m6a.2xlarge and 6 × m6a.xlarge (for 700 clusters)"
-          - "Now: See to your quotas (Ask AWS in us-east-1 for 89,744 vCPU, 1,824 Elastic IPs, 609 VPCs, 608 NAT gateways in each zone, 608 Network Load Balancers, 52 DescribeInstances calls a second, 12,130 network interfaces and 3,040 security groups, if you have not done so yet. Other regions need their own. That is for a fleet of 1,210 workload clusters in December 2029, and all that manages it.)"
+          - "Now: See to your quotas (Ask AWS in us-east-1 for 89,660 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways in each zone, 607 Network Load Balancers, 52 DescribeInstances calls a second, 12,118 network interfaces and 3,035 security groups, if you have not done so yet. Other regions need their own. That is for a fleet of 1,210 workload clusters in December 2029, and all that manages it.)"
+          - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 740 clusters)"
           - "By April 2027: Replace CAPA v2.13 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
-          - "By May 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in May 2027, beyond 749 clusters)"
           - "By August 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in August 2027, beyond 784 clusters)"
-          - "By September 2028: Set up 1 more management cluster in us-east-1 (Machine objects come near the most that was tested in September 2028, beyond 961 clusters)"
-          - "By September 2028: Order 3 × r6i.xlarge and 11 × m6a.2xlarge (Machine objects come near the most that was tested in September 2028, beyond 961 clusters)"
-        survives: "Fleet management survives the loss of a zone, and of a management cluster with more hardware, but not of a region. After the loss of a management cluster, those that take over go beyond a limit: 14,000 Machine objects, tested to 12,020 in storage and to 8,000 under all controllers."
+          - "By February 2029: Order 2 × m6a.2xlarge (memory of the workers runs out in February 2029, beyond 1,026 clusters)"
+        survives: Fleet management survives the loss of a zone, and of a management cluster with more hardware, but not of a region.
         managedAfter:
           - site
           - management-cluster
         losses:
           site: No impact
-          management-cluster: 350 clusters cannot be changed for 65 min; restored elsewhere from a backup, with more hardware and 1 limit exceeded
+          management-cluster: 350 clusters cannot be changed for 65 min; restored elsewhere from a backup, with more hardware
           region: 350 clusters down; 350 clusters cannot be changed for 1.7 h; restored from a backup
-        lasts: at 962 clusters
+        lasts: at 1,382 clusters
         next: Next management cluster
         obstacle: ""
     unknowns:
-      - This layout manages everything from us-east-1; eu-west-1 has no management cluster, and the clusters there are managed remotely. (B)
+      - This layout manages everything from us-east-1; eu-west-1 has no management cluster, and the clusters there are managed remotely. (B and C)
       - Up to 11 % of the cost rests on estimated prices.
       - With its control plane on EKS the first option would differ by − 761 USD a month.
       - "Not in the cost: the workload clusters themselves; backups of etcd and of the object storage; logs of the workload clusters; load balancers and addresses of applications; licences; installation, migration and training; support of software; staff; requests of queries to object storage; traffic to the internet and to your own sites; traffic of logs and traces between zones; images, repositories and backups that components keep."
@@ -269,16 +305,16 @@
       - "Prices: AWS (us-east-1 and eu-west-1), on demand, as of 2024-07-01 to 2026-07-20, some undated"
       - "Prices: AWS (us-east-1), on demand, as of 2024-07-01 to 2026-07-20, some undated"
       - "Infrastructure provider: AWS"
-    recommendation: "We recommend A: 2 management clusters in 2 regions, for 3,360 USD a month. It costs least until December 2029. This is for 700 workload clusters with 14,000 machines in 2 regions. Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. After the loss of a management cluster, those that take over go beyond a limit: 14,000 Machine objects, tested to 12,020 in storage and to 8,000 under all controllers. B costs 10,882 USD more until December 2029."
+    recommendation: "We recommend A: 2 management clusters in 2 regions, for 3,360 USD a month. This is for 700 workload clusters with 14,000 machines in 2 regions. Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. B costs 1,503 USD less until December 2029, but does not survive the loss of a management cluster or a region. C costs 7,625 USD less until December 2029, but does not survive the loss of a region."
   failure:
-    - "Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. After the loss of a management cluster, those that take over go beyond a limit: 14,000 Machine objects, tested to 12,020 in storage and to 8,000 under all controllers."
+    - Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware.
     - No impact
-    - 350 clusters cannot be changed for 65 min; restored elsewhere from a backup, with more hardware and 1 limit exceeded
+    - 350 clusters cannot be changed for 65 min; restored elsewhere from a backup, with more hardware
     - 350 clusters down; the others stay managed
     - 350 clusters down; the others stay managed
   layouts:
     - This plan has 2 management clusters in 2 regions. If us-east-1 fails, 350 workload clusters go down.
-    - At 184,898 USD in all until December 2029, it is the cheapest layout that works.
+    - It comes to 155,431 USD in all until December 2029. With 2 management clusters in 1 region it would be 147,806 USD, and losing a region then hits 100 % of the clusters, not 50 %.
   rollout: '700 clusters take 6.8 h to create. The bottleneck is the provider in the largest management cluster, which has 350 of them; next: the API rate limits of Cluster API v1.13 (88 min) and the CPU (87 min). An upgrade in 8 h means 350 clusters at once, with 700 surge machines. This assumes 10 machines at once, each in 35 s (30 s to 40 s) with AWS: set your own pace under "More".'
   steps:
     - "In this plan us-east-1 and eu-west-1; management clusters: 2, the largest with 350 clusters and 7,000 machines."
@@ -312,7 +348,7 @@
     - no more than 3 changes in 10 minutes
     - etcdctl alarm list is empty
     - of 700 clusters and 14,000 machines planned
-    - "this plan says: Objects of one type"
+    - "this plan says: Custom resources"
     - export them before the retention of 15 days is over
     - put the measured counts into this workbook
     - the page Limits says what breaks next
@@ -569,4 +605,4 @@
     - '{"commitment":"3yr","month":{"low":19545,"plan":21013,"high":39656},"year":{"low":234540,"plan":252160,"high":475870},"upfront":{"low":544090,"plan":591920,"high":1199400},"eachMonth":{"low":4431.4,"plan":4571.1,"high":6340.4},"saving":25185,"savingShare":0.54515}'
   next: Next management cluster
   workload: "A cluster of 6 nodes is far from any limit. With 180 pods it needs 1 API server for its requests, 3 DNS replicas and a /21 for its pods. Nearest limit: Pods of a node (soft limit), 38 % used."
-measured: 201 of 204 measured figures are within the model's range. 70 more were used to fit constants, and 27 are only shown. 31 checks have no range.
+measured: 253 of 256 measured figures are within the model's range. 91 more were used to fit constants, and 27 are only shown. 41 checks have no range.

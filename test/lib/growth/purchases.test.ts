@@ -323,7 +323,11 @@ const onAws = {
 
 test("a purchase in a cloud is the machines to order and those that they replace, for what their terms cost, by hand", () => {
   const measured = {apiServerMemoryGB: 1.05}; // so that the control plane outgrows its machines before it is split
-  const ahead = growthOf({...onAws, platform: "cluster-api", headroomPercent: 0, policyCap: 540, measured}, aws, NOVEMBER);
+  const ahead = growthOf(
+    {...onAws, platform: "cluster-api", headroomPercent: 0, policyCap: 540, measured},
+    aws,
+    NOVEMBER
+  );
   const [larger, more, many] = ahead.purchases;
   // a year of m6a.xlarge is 0.106735 USD an hour in us-east-1 and 0.118965 in eu-west-1, one of r6i.xlarge 0.155594 and 0.174117
   const year = {m6a: 8_760 * (0.106735 + 0.118965), r6i: 8_760 * (0.155594 + 0.174117)};

@@ -53,8 +53,13 @@ test("hard limits raise an automatic number of management clusters to the least 
 // 80 % of 20,000 Machines are 16,000: 800 clusters of 20
 test("an automatic number of management clusters keeps free what it is asked to", () => {
   const managers = (clusters: number, headroomPercent?: number) =>
-    planOf({clusters, machines: 20 * clusters, provider: "aws", platform: "cluster-api", ...(headroomPercent !== undefined && {headroomPercent})}).management
-      .clusters;
+    planOf({
+      clusters,
+      machines: 20 * clusters,
+      provider: "aws",
+      platform: "cluster-api",
+      ...(headroomPercent !== undefined && {headroomPercent})
+    }).management.clusters;
   expect([800, 801].map((clusters) => managers(clusters))).toEqual([1, 2]);
   expect([1_000, 1_001].map((clusters) => managers(clusters, 0))).toEqual([1, 2]);
   expect([500, 501].map((clusters) => managers(clusters, 50))).toEqual([1, 2]);
