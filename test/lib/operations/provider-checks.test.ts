@@ -67,19 +67,19 @@ test("providerChecks(openstack) holds the default quotas of a project against th
 });
 
 test("providerChecks(openstack) counts all management clusters of a region with what they make, since they share its quotas", () => {
-  const fleet = {clusters: 900, machines: 14_000, provider: "openstack", platform: "cluster-api"} as const;
+  const fleet = {clusters: 900, machines: 20_000, provider: "openstack", platform: "cluster-api"} as const;
   const demands = (input: ScenarioInput) =>
     ["instances", "ports", "routers", "floating-ips"].map(
       (id) => check({...fleet, ...input}, `openstack/${id}`)?.demand?.value
     );
   expect(plan(fleet, catalog).management.clusters).toBeGreaterThan(1);
   const nodes = 2 * (3 + 2); // of two management clusters: control plane and workers
-  expect(demands({})).toEqual([14_000 + nodes, 14_000 + nodes, 900 + 2, 900 + 2]);
+  expect(demands({})).toEqual([20_000 + nodes, 20_000 + nodes, 900 + 2, 900 + 2]);
   const regions = [
     {name: "a", share: 0.25},
     {name: "b", share: 0.75}
   ];
-  expect(demands({regions})).toEqual([10_500 + nodes, 10_500 + nodes, 675 + 2, 675 + 2]);
+  expect(demands({regions})).toEqual([15_000 + nodes, 15_000 + nodes, 675 + 2, 675 + 2]);
 });
 
 test("providerChecks(vsphere) holds machines against one vCenter", () => {

@@ -39,11 +39,11 @@ test("tunedManagers(large, v1.12) takes what v1.13 has by default after scale te
   });
 });
 
-// 10 calls for each cluster and 3 for each machine, at 11 ms: 12 minutes for 64,000
+// 10 calls for each cluster and 3 for each machine, at 11 ms: 11 minutes for 61,500
 test("tunedManagers(fleet) lengthens the sync period of a manager whose restart would outlast it, to 20 minutes at most", () => {
   const periods = (fleet: Parameters<typeof contextFor>[0]) =>
     ["core", "kcp", "cabpk"].map((manager) => settingsOf(contextFor(fleet), manager)["--sync-period"]);
-  const full = {clusters: 1_600, machines: 16_000, provider: "aws"} as const;
+  const full = {clusters: 1_500, machines: 15_500, provider: "aws", platform: "cluster-api"} as const;
   expect(periods(full)).toEqual(["20m", "10m", "10m"]);
   expect(periods({...full, syncPeriodMin: 25})).toEqual(["25m", "25m", "25m"]);
   expect(periods({clusters: 100, machines: 2_000, syncPeriodMin: 1})).toEqual(["4m", "1m", "1m"]);

@@ -241,7 +241,7 @@ for (const [name, scenario] of Object.entries(fleets))
 test("prometheusRule(before Kubernetes 1.34) counts objects under their old name as well", () => {
   const rule = alertRules(fleetContextFor({clusters: 300})).find(({row}) => row.id === "objects-per-type");
   const input_series = [
-    {series: 'apiserver_storage_objects{resource="machines.cluster.x-k8s.io"}', values: "12021x130"}
+    {series: 'apiserver_storage_objects{resource="machines.cluster.x-k8s.io"}', values: "20001x130"}
   ];
   const promql_expr_test = [{expr: `count(${rule?.expr})`, eval_time: "1h", exp_samples: [{labels: "{}", value: 1}]}];
   const tests = [{interval: "1m", input_series, promql_expr_test}];
