@@ -10,6 +10,7 @@ import {argumentOf, changedOf} from "../../src/lib/config/flags.js";
 import {versionsFor} from "../../src/lib/config/versions.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import {constantRowOf} from "../../src/lib/sizing/context.js";
+import {takeoverTime} from "../../src/lib/sizing/recovery.js";
 import {type Fleet, fleetOf} from "./capi-tables.js";
 
 const library = await loadCatalog(readData);
@@ -30,11 +31,12 @@ export function memoryFor(fleet: Fleet, areCopies: boolean): number {
 
 /** Seconds on two idle cores to take a fleet over, and to restart the managers that are restarted, one after the other. */
 export function secondsFor(fleet: Fleet): {takeover: number; restarts: number} {
-  const each = (unit: string) => constantRowOf(`takeover-seconds-per-${unit}`, catalog).likely;
-  const {managementClusters} = plan({...fleetOf(fleet), capiVersion: "v1.14"}, catalog).demand;
-  const managers = managementClusters.flatMap(({controllers}) => controllers);
+  const likely = (id: string) => constantRowOf(`takeover-${id}`, catalog).likely;
+  const work = likely("seconds-per-cluster") * fleet.clusters + likely("seconds-per-machine") * fleet.machines;
+  const {demand, scenario} = plan({...fleetOf(fleet), capiVersion: "v1.14"}, catalog);
+  const managers = demand.managementClusters.flatMap(({controllers}) => controllers);
   return {
-    takeover: each("cluster") * fleet.clusters + each("machine") * fleet.machines,
+    takeover: takeoverTime.apply(work, likely("resyncs"), scenario.syncPeriodMin),
     restarts: sum(managers, ({restartMinutes}) => 60 * (restartMinutes?.likely ?? 0))
   };
 }

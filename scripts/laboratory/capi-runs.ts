@@ -17,6 +17,7 @@ import {
 } from "./capi-figures.js";
 import type {Flags} from "./capi-forecast.js";
 import type {Laboratory} from "./cluster-api.js";
+import {isTooBusy} from "./kubernetes.js";
 import {waitUntil} from "./processes.js";
 import {processTime} from "./readings.js";
 import {availabilityOf, type ClusterShape, createClusters, deleteWorkers} from "./workload-clusters.js";
@@ -33,11 +34,10 @@ export type Progress = (machines: number, seconds: number) => void;
 async function untilAvailable({kubernetes, workspace}: Laboratory, wanted: number, tell = (_machines: number) => {}) {
   let [most, changed] = [0, performance.now()];
   const areAvailable = async () => {
-    // an API server that the managers keep busy may not answer in time
-    const {clusters, machines} = await availabilityOf(kubernetes.apiServer.api).catch(() => ({
-      clusters: 0,
-      machines: most
-    }));
+    const {clusters, machines} = await availabilityOf(kubernetes.apiServer.api).catch((error) => {
+      if (!isTooBusy(error)) throw error;
+      return {clusters: 0, machines: most};
+    });
     if (machines > most) [most, changed] = [machines, performance.now()];
     tell(machines);
     if (performance.now() - changed > STUCK_MS) throw new Error(`${wanted - clusters} clusters do not get available`);

@@ -222,8 +222,12 @@ async function collectionOf({apiVersion, kind}: Manifest, get: ApiClient["get"])
 /** The answer, unless it is an error: then that, in the words of the API server. */
 function succeeded(what: string, answer: Answer): Answer {
   if (answer.status >= 200 && answer.status < 300) return answer;
-  throw new Error(`${what}: ${messageOf(answer.body)}`);
+  throw new Error(`${what}: ${messageOf(answer.body)}`, {cause: answer.status});
 }
+
+/** Whether an API server had no time for a call: too many requests, or its timeout, which cuts an answer off that has begun. */
+export const isTooBusy = ({cause, code}: NodeJS.ErrnoException) =>
+  cause === 429 || cause === 504 || code === "ECONNRESET";
 
 function messageOf(body: string): string {
   try {

@@ -91,11 +91,11 @@
   layouts:
     - One management cluster is enough for 60 clusters. If region-1 fails, 60 workload clusters go down.
     - At 6,477 USD in all until December 2029, it is the cheapest layout that works.
-  rollout: "60 clusters take 2 h to create. The bottleneck is the provider; next: the API rate limits of Cluster API v1.13 (15 min) and the CPU (15 min). An upgrade in 8 h means 30 clusters at once, with 60 surge machines."
+  rollout: "60 clusters take 2 h to create. The bottleneck is the provider; next: the CPU (18 min) and the API rate limits of Cluster API v1.13 (15 min). An upgrade in 8 h means 30 clusters at once, with 60 surge machines."
   steps:
     - "3 control-plane nodes of at least 4 vCPU and 16 GiB and 4 workers: 7 nodes, 44 vCPU and 176 GiB in all."
     - SSD with 500 IOPS and a WAL fsync p99 below 10 ms.
-    - To 8 GiB; 184.02 MB are likely. Auto-compaction needs no setting, as the API server compacts every five minutes.
+    - To 8 GiB; 184.05 MB are likely. Auto-compaction needs no setting, as the API server compacts every five minutes.
     - "For 1,200 VMs: see the page Limits."
     - 100 QPS for the core controller with a burst of twice that, concurrency 50 for clusters and 100 for machines, a sync period of 10 min; leave out what Cluster API v1.13 has as its default. Add requests and limits, since the shipped manifests have none to replace.
     - --max-concurrent-reconciles is its only concurrency flag; an unknown flag stops it at start.
@@ -123,7 +123,7 @@
     - below 80 % of their limits, where they have limits
     - below 80 % of their limits
     - none
-    - "below 75 % of the quota: 6 GiB; 184.02 MB are likely"
+    - "below 75 % of the quota: 6 GiB; 184.05 MB are likely"
     - below 10 ms; the sizing guide says 25 ms, which is the bound of the backend commit
     - no more than 3 changes in 10 minutes
     - etcdctl alarm list is empty
@@ -191,9 +191,9 @@
           eachMonth: 3360.4
           lastMonth: 4899.4
           ownEachMonth: 0
-          allMonths: 155430
+          allMonths: 155800
           later: 0
-          total: 155430
+          total: 155800
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -207,7 +207,7 @@
           - "Now: See to your quotas (Ask AWS in us-east-1 for 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways in each zone, 606 Network Load Balancers, 52 DescribeInstances calls a second, 12,109 network interfaces and 3,030 security groups, if you have not done so yet. Other regions need their own. That is for a fleet of 1,210 workload clusters in December 2029, and all that manages it.)"
           - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 740 clusters)"
           - "By April 2027: Replace CAPA v2.13 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
-          - "By August 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in August 2027, beyond 784 clusters)"
+          - "By July 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in July 2027, beyond 772 clusters)"
           - "By February 2029: Order 2 × m6a.2xlarge (memory of the workers runs out in February 2029, beyond 1,026 clusters)"
         survives: Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware.
         managedAfter:
@@ -216,7 +216,7 @@
           - region
         losses:
           site: No impact
-          management-cluster: 350 clusters cannot be changed for 65 min; restored elsewhere from a backup, with more hardware
+          management-cluster: 350 clusters cannot be changed for 64 min; restored elsewhere from a backup, with more hardware
           region: 350 clusters down; the others stay managed
         lasts: at 1,423 clusters
         next: Next management cluster
@@ -229,9 +229,9 @@
           eachMonth: 2608.3
           lastMonth: 4899.4
           ownEachMonth: 0
-          allMonths: 153930
+          allMonths: 154300
           later: 0
-          total: 153930
+          total: 154300
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -247,15 +247,15 @@
           - "By February 2027: Order 6 × m6a.xlarge and 1 × m6a.2xlarge in place of 3 × r6i.xlarge (the management cluster is full (custom resources) in February 2027, beyond 711 clusters)"
           - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 741 clusters)"
           - "By April 2027: Replace CAPA v2.13 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
-          - "By August 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in August 2027, beyond 784 clusters)"
+          - "By July 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in July 2027, beyond 772 clusters)"
           - "By February 2029: Order 2 × m6a.2xlarge (memory of the workers runs out in February 2029, beyond 1,027 clusters)"
         survives: Fleet management survives the loss of a zone, but not of a management cluster or a region.
         managedAfter:
           - site
         losses:
           site: No impact
-          management-cluster: 700 clusters cannot be changed for 2.3 h; restored from a backup
-          region: 350 clusters down; 350 clusters cannot be changed for 2.3 h; restored from a backup
+          management-cluster: 700 clusters cannot be changed for 2.4 h; restored from a backup
+          region: 350 clusters down; 350 clusters cannot be changed for 2.4 h; restored from a backup
         lasts: at 712 clusters
         next: Next management cluster
         obstacle: ""
@@ -267,9 +267,9 @@
           eachMonth: 3198.3
           lastMonth: 4660.6
           ownEachMonth: 0
-          allMonths: 147810
+          allMonths: 148150
           later: 0
-          total: 147810
+          total: 148150
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -283,7 +283,7 @@
           - "Now: See to your quotas (Ask AWS in us-east-1 for 89,660 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways in each zone, 607 Network Load Balancers, 52 DescribeInstances calls a second, 12,118 network interfaces and 3,035 security groups, if you have not done so yet. Other regions need their own. That is for a fleet of 1,210 workload clusters in December 2029, and all that manages it.)"
           - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 740 clusters)"
           - "By April 2027: Replace CAPA v2.13 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
-          - "By August 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in August 2027, beyond 784 clusters)"
+          - "By July 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in July 2027, beyond 772 clusters)"
           - "By February 2029: Order 2 × m6a.2xlarge (memory of the workers runs out in February 2029, beyond 1,026 clusters)"
         survives: Fleet management survives the loss of a zone, and of a management cluster with more hardware, but not of a region.
         managedAfter:
@@ -291,7 +291,7 @@
           - management-cluster
         losses:
           site: No impact
-          management-cluster: 350 clusters cannot be changed for 65 min; restored elsewhere from a backup, with more hardware
+          management-cluster: 350 clusters cannot be changed for 64 min; restored elsewhere from a backup, with more hardware
           region: 350 clusters down; 350 clusters cannot be changed for 1.7 h; restored from a backup
         lasts: at 1,382 clusters
         next: Next management cluster
@@ -305,17 +305,17 @@
       - "Prices: AWS (us-east-1 and eu-west-1), on demand, as of 2024-07-01 to 2026-07-20, some undated"
       - "Prices: AWS (us-east-1), on demand, as of 2024-07-01 to 2026-07-20, some undated"
       - "Infrastructure provider: AWS"
-    recommendation: "We recommend A: 2 management clusters in 2 regions, for 3,360 USD a month. This is for 700 workload clusters with 14,000 machines in 2 regions. Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. B costs 1,503 USD less until December 2029, but does not survive the loss of a management cluster or a region. C costs 7,625 USD less until December 2029, but does not survive the loss of a region."
+    recommendation: "We recommend A: 2 management clusters in 2 regions, for 3,360 USD a month. This is for 700 workload clusters with 14,000 machines in 2 regions. Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. B costs 1,503 USD less until December 2029, but does not survive the loss of a management cluster or a region. C costs 7,647 USD less until December 2029, but does not survive the loss of a region."
   failure:
     - Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware.
     - No impact
-    - 350 clusters cannot be changed for 65 min; restored elsewhere from a backup, with more hardware
+    - 350 clusters cannot be changed for 64 min; restored elsewhere from a backup, with more hardware
     - 350 clusters down; the others stay managed
     - 350 clusters down; the others stay managed
   layouts:
     - This plan has 2 management clusters in 2 regions. If us-east-1 fails, 350 workload clusters go down.
-    - It comes to 155,431 USD in all until December 2029. With 2 management clusters in 1 region it would be 147,806 USD, and losing a region then hits 100 % of the clusters, not 50 %.
-  rollout: '700 clusters take 6.8 h to create. The bottleneck is the provider in the largest management cluster, which has 350 of them; next: the API rate limits of Cluster API v1.13 (88 min) and the CPU (87 min). An upgrade in 8 h means 350 clusters at once, with 700 surge machines. This assumes 10 machines at once, each in 35 s (30 s to 40 s) with AWS: set your own pace under "More".'
+    - It comes to 155,800 USD in all until December 2029. With 2 management clusters in 1 region it would be 148,153 USD, and losing a region then hits 100 % of the clusters, not 50 %.
+  rollout: '700 clusters take 6.8 h to create. The bottleneck is the provider in the largest management cluster, which has 350 of them; next: the CPU (1.5 h) and the API rate limits of Cluster API v1.13 (88 min). An upgrade in 8 h means 350 clusters at once, with 700 surge machines. This assumes 10 machines at once, each in 35 s (30 s to 40 s) with AWS: set your own pace under "More".'
   steps:
     - "In this plan us-east-1 and eu-west-1; management clusters: 2, the largest with 350 clusters and 7,000 machines."
     - 21,000 addresses for the largest management cluster, three for each machine; no two networks overlap.
@@ -343,7 +343,7 @@
     - below 80 % of their limits, where they have limits
     - below 80 % of their limits
     - none
-    - "below 75 % of the quota: 6 GiB; 831.65 MB are likely in the largest management cluster"
+    - "below 75 % of the quota: 6 GiB; 831.87 MB are likely in the largest management cluster"
     - below 10 ms; the sizing guide says 25 ms, which is the bound of the backend commit
     - no more than 3 changes in 10 minutes
     - etcdctl alarm list is empty
@@ -582,7 +582,7 @@
     - below 80 % of their limits, where they have limits
     - below 80 % of their limits
     - none
-    - "below 75 % of the quota: 6 GiB; 615.94 MB are likely"
+    - "below 75 % of the quota: 6 GiB; 615.96 MB are likely"
     - below 10 ms; the sizing guide says 25 ms, which is the bound of the backend commit
     - no more than 3 changes in 10 minutes
     - etcdctl alarm list is empty
@@ -605,4 +605,4 @@
     - '{"commitment":"3yr","month":{"low":19545,"plan":21013,"high":39656},"year":{"low":234540,"plan":252160,"high":475870},"upfront":{"low":544090,"plan":591920,"high":1199400},"eachMonth":{"low":4431.4,"plan":4571.1,"high":6340.4},"saving":25185,"savingShare":0.54515}'
   next: Next management cluster
   workload: "A cluster of 6 nodes is far from any limit. With 180 pods it needs 1 API server for its requests, 3 DNS replicas and a /21 for its pods. Nearest limit: Pods of a node (soft limit), 38 % used."
-measured: 253 of 256 measured figures are within the model's range. 91 more were used to fit constants, and 27 are only shown. 41 checks have no range.
+measured: 287 of 290 measured figures are within the model's range. 103 more were used to fit constants, and 27 are only shown. 45 checks have no range.

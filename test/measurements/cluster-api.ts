@@ -1,12 +1,14 @@
-import {max, mean, min, sum as sumUp} from "d3-array";
+import {max, mean, min} from "d3-array";
 import {fleetOf} from "../../scripts/laboratory/capi-tables.js";
 import type {CapiFigure, CapiRun} from "../../scripts/laboratory/schemas.js";
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import {certain, type Estimate, eachLevel} from "../../src/lib/model/estimates.js";
 import {largest, productOf, sum, sumOfProducts} from "../../src/lib/model/sums.js";
 import {plan} from "../../src/lib/plan/plan.js";
+import {crowdedWorkers, timeByCpu} from "../../src/lib/rollout/creation.js";
 import {restartCalls} from "../../src/lib/sizing/controllers.js";
-import type {Demand} from "../../src/lib/sizing/demand.js";
+import {type Demand, etcdMemory} from "../../src/lib/sizing/demand.js";
+import {takeoverTime} from "../../src/lib/sizing/recovery.js";
 import {formatCount} from "../../src/lib/text/format.js";
 import {constant, controllerOf, demandIn, isListed, known, type Measured, predict} from "./measured.js";
 import type {Reference} from "./tables.js";
@@ -14,6 +16,7 @@ import type {Reference} from "./tables.js";
 const MB_PER_GB = 1_000;
 const inMB = {times: 1_073.741824}; // from GiB
 const MEASURED_CORES = 2;
+const SYNC_MINUTES = 10; // the default, with which all fleets ran
 
 interface Found {
   readonly demand: Demand;
@@ -43,9 +46,20 @@ function toCreate(id: string, {run, catalog}: Found): Estimate {
   return predict(sumOfProducts, perCluster, run.clusters, perMachine, run.machines);
 }
 
+/** CPU seconds of a program to create a fleet; two of them take more for workers in a crowd. */
+function workOf(program: string, found: Found): Estimate {
+  const {run, catalog} = found;
+  const usual = toCreate(`${program}-seconds`, found);
+  if (program !== "api" && program !== "core") return usual;
+  const [workers, deployments] = [run.machines - run.controlPlaneMachines, run.machineDeployments];
+  const free = constant("uncrowded", catalog).likely;
+  const crowded = crowdedWorkers.apply(run.clusters, workers / run.clusters, free, deployments / run.clusters);
+  return predict(sum, usual, predict(productOf, constant(`${program}-seconds-per-crowded`, catalog), crowded));
+}
+
 /** Small fleets wait more than they work, and a program takes some CPU while it waits. */
 const cpuToCreate = (program: string, of: CapiFigure["of"]): Prediction => ({
-  predicted: (found) => predict(sum, toCreate(`${program}-seconds`, found), idleCpu(of, found))
+  predicted: (found) => predict(sum, workOf(program, found), idleCpu(of, found))
 });
 
 const programs = ["api", "etcd", "core", "kcp", "cabpk", "infrastructure"];
@@ -56,11 +70,25 @@ const programs = ["api", "etcd", "core", "kcp", "cabpk", "infrastructure"];
  */
 function creationTime(found: Found): Estimate {
   const {run, catalog} = found;
-  const work = programs.map((program) => toCreate(`${program}-seconds`, found));
-  const busy = eachLevel((level) => sumUp(work, (one) => one[level]) / MEASURED_CORES);
-  const inTurn = predict(productOf, constant("in-memory-machine", catalog), run.controlPlaneMachines / run.clusters);
-  return predict(largest, busy, inTurn);
+  const work = predict(sum, ...programs.map((program) => workOf(program, found)));
+  const one = constant("in-memory-machine", catalog);
+  const busy = eachLevel(
+    (level) => 60 * timeByCpu.apply(run.controlPlaneMachines, one[level] / 60, work[level], MEASURED_CORES)
+  );
+  return predict(largest, busy, predict(productOf, one, run.controlPlaneMachines / run.clusters));
 }
+
+function takeover(found: Found): Estimate {
+  const resyncs = constant("takeover-resyncs", found.catalog);
+  return predict(takeoverTime, toCreate("takeover-seconds", found), resyncs, SYNC_MINUTES);
+}
+
+const withoutWave = ({demand, catalog}: Found) =>
+  predict(etcdMemory, constant("etcd-memory", catalog), constant("etcd-memory-per-byte", catalog), demand.etcdCleanMB);
+
+/** The laboratory copies a cluster while no API server runs: such a fleet has no wave of writes behind it. */
+const statesOf = ({state, section}: CapiRun) =>
+  state === "copied" && section.startsWith("npm run measure") ? ["unwritten", state] : [state];
 
 function ofManager(manager: "core" | "kcp" | "cabpk"): Record<string, Prediction> {
   const of = (demand: Demand) => controllerOf(demand, manager);
@@ -83,6 +111,7 @@ const predictions: Readonly<Record<string, Prediction>> = {
   "store objects": ofDemand((demand) => demand.objects, {withoutEmpty: true}),
   "store custom-resources": ofDemand((demand) => demand.customResources, {withoutEmpty: true}),
   "etcd memory": ofDemand((demand) => demand.etcdMemoryGiB, {...inMB, afterWave: true}),
+  "unwritten etcd memory": {predicted: withoutWave, ...inMB},
   "etcd database": ofDemand((demand) => demand.etcdDbMB, {afterWave: true}),
   "stored etcd database": ofDemand((demand) => demand.etcdCleanMB),
   "copied etcd database": ofDemand((demand) => demand.etcdCleanMB),
@@ -92,7 +121,7 @@ const predictions: Readonly<Record<string, Prediction>> = {
   "etcd cpu": cpuToCreate("etcd", "etcd"),
   "api-server cpu": cpuToCreate("api", "api-server"),
   "fleet duration": {predicted: creationTime},
-  "takeover fleet duration": {predicted: (found) => toCreate("takeover-seconds", found)},
+  "takeover fleet duration": {predicted: takeover},
   ...ofManager("core"),
   ...ofManager("kcp"),
   ...ofManager("cabpk")
@@ -112,7 +141,10 @@ export function ownCapi(catalog: Catalog, reference: Reference): Measured[] {
 function compared(figure: CapiFigure, found: Found): Measured {
   const {run, reference} = found;
   const quantity = `${figure.of} ${figure.quantity}`;
-  const name = predictions[`${run.state} ${quantity}`] ? `${run.state} ${quantity}` : quantity;
+  const name =
+    statesOf(run)
+      .map((state) => `${state} ${quantity}`)
+      .find((own) => predictions[own]) ?? quantity;
   const prediction = known(predictions[name], `a prediction of ${figure.id}, or its row in not-predicted.csv`);
   const {times = 1, afterWave} = prediction;
   const predicted = prediction.predicted(found);

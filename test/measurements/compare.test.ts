@@ -1,4 +1,3 @@
-import {max} from "d3-array";
 import {expect, test} from "vitest";
 import {modelTables, referenceTables} from "../../src/lib/catalog/tables.js";
 import {explain} from "../../src/lib/plan/explain.js";
@@ -70,33 +69,12 @@ test("compare(catalog, reference) has every measured figure of a real Cluster AP
   expect(capi.filter(({within}) => within === false).map(({id}) => id)).toEqual([]);
 });
 
-/** Checks that the likely figure misses, and docs/numbers.md says why; they stay checks on the page. */
-const missed = [
-  "capi-create-1x100-fleet-duration: -60 %",
-  "capi-create-1x100-api-server-cpu: -57 %",
-  "capi-create-1x100-core-cpu: -45 %",
-  "capi-restart-core-1x100-core-duration: -35 %",
-  "capi-rest-200x100-copies-etcd-memory: 58 %",
-  "capi-takeover-1600x8-fleet-duration: -38 %",
-  "capi-rest-1600x8-copies-etcd-memory: 59 %",
-  "capi-rest-1600x8-copies-api-server-memory: -26 %",
-  "capi-rest-250x8-copies-2-etcd-memory: 119 %",
-  "capi-rest-250x8-copies-3-etcd-memory: 119 %"
-];
-
-test("compare(catalog, reference) is within 25 % of every figure of a real Cluster API that nothing was fitted to, but those named", () => {
+test("compare(catalog, reference) is within 25 % of every figure of a real Cluster API, fitted to or not", () => {
   const checks = capi.filter(({checks: standing}) => standing === "checked");
   // fleets of sizes, and of machines for each cluster, that no fit has seen
   const keptOut = ["rest-100-copied", "stored-200", "restart-core-100", "create-2x8", "create-3x5", "create-1x15"];
   for (const run of keptOut) expect([run, checks.some(({id}) => id.startsWith(`capi-${run}-`))]).toEqual([run, true]);
-  const off = checks.filter(({errorPercent}) => Math.abs(errorPercent) > 25);
-  expect(off.map(({id, errorPercent}) => `${id}: ${Math.round(errorPercent)} %`)).toEqual(missed);
-});
-
-test("compare(catalog, reference) is within 25 % of the memory of every manager in every fleet, and 35 % of the API server's", () => {
-  const worst = (of: RegExp) => max(capi, ({id, errorPercent}) => (of.test(id) ? Math.abs(errorPercent) : undefined));
-  expect(worst(/(core|kcp|cabpk)-(peak-)?memory$/)).toBeLessThanOrEqual(25);
-  expect(worst(/api-server-memory$/)).toBeLessThanOrEqual(35);
+  expect(capi.filter(({errorPercent}) => Math.abs(errorPercent) > 25).map(({id}) => id)).toEqual([]);
 });
 
 test("compare(catalog, reference) is within 25 % of 250 clusters that were kept out, and of the 1,000 that it was fitted to", () => {

@@ -3,6 +3,7 @@ import {configRule, fileIn} from "../catalog/flags.js";
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
 import {compareVersions, minorOf} from "../catalog/versions.js";
 import type {CapiComponent} from "../catalog/vocabulary.js";
+import {secondsOf} from "../config/check/values.js";
 import type {ConfigValue} from "../config/config-file.js";
 import {withPlanned} from "../config/config-file.js";
 import type {ConfigContext} from "../config/context.js";
@@ -145,12 +146,14 @@ function leaderMends({own: {copies, flags}, tuned}: Running, context: ConfigCont
   return [{problem, ...withFlags(tuned, [{name, value: true}])}];
 }
 
-/** Flags that are lower than the fleet needs: calls to the API server and workers. */
+/** Flags that are lower than the fleet needs: calls to the API server, workers, and a sync period that a restart outlasts. */
 function flagMends({own, tuned}: Running, context: ConfigContext, texts: Tables): Mend[] {
   const {component, version, row, settings} = tuned;
   const valueNow = (name: string) => own.flags.get(name) ?? String(defaultOf(context, component, name, version) ?? "");
-  const isLower = ({name, value, isDefault}: ConfigValue) =>
-    !isDefault && typeof value === "number" && valueNow(name) !== "" && Number(valueNow(name)) < value;
+  const isLower = ({name, value, isDefault}: ConfigValue) => {
+    const amount = name === "--sync-period" ? secondsOf : Number;
+    return !isDefault && valueNow(name) !== "" && amount(valueNow(name)) < amount(String(value));
+  };
   const low = settings.filter(isLower);
   const [first, ...others] = low;
   if (!first) return [];

@@ -6,11 +6,11 @@ import {managerNames} from "../catalog/vocabulary.js";
 import type {BillLineValues} from "../model/bill.js";
 import type {Estimate} from "../model/estimates.js";
 import {formula} from "../model/formula.js";
-import {largest, product, smallest, sum} from "../model/sums.js";
+import {largest, product, smallest, sum, sumOver} from "../model/sums.js";
 import {choose, figure, fromScenario, fromTable, placedAt, type Value} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
 import type {Context, Part} from "../sizing/context.js";
-import {toCreate} from "../sizing/context.js";
+import {loadOf, toCreate} from "../sizing/context.js";
 import {type CreationPace, componentOf, paceOf, versionOf} from "../sizing/controllers.js";
 import {hostedClusters} from "../sizing/hosted-control-planes.js";
 import {deploymentsOf, groupsOf, rolloutConstant} from "./groups.js";
@@ -56,6 +56,12 @@ function ratesOf(scenario: Scenario, catalog: Catalog): CapiDefault[] {
 
 const programs = Object.entries({api: "API server", etcd: "etcd", ...managerNames});
 
+/** Many workers that one MachineDeployment creates at once cost more than in proportion. */
+export const crowdedWorkers = formula("{clusters} × max(0, {workers} − {without crowding} × max(1, {deployments}))");
+
+/** Most machines wait for the first one of their control plane. */
+export const timeByCpu = formula("min(1, {control-plane machines}) × {minutes of one} + {CPU seconds} / ({vCPU} × 60)");
+
 /**
  * CPU seconds for each cluster and machine created, on one control-plane node: there it was measured, and a manager keeps one
  * connection, so that one API server answers all of its calls.
@@ -64,12 +70,19 @@ export function creationCpuOf(part: Part, bill: readonly BillLineValues[], conte
   const taken = programs.map(([id, name]) =>
     toCreate({label: `CPU of the ${name} to create the machines`, unit: "s"}, `${id}-seconds`, part, context)
   );
-  const seconds = figure("CPU to create the machines", "s", sum, ...taken);
+  const {constant} = context;
+  const label = "Workers in crowded MachineDeployments";
+  const crowded = sumOver(label, "machines", groupsOf(part, context), ({clusters, workers, machineDeployments}) =>
+    figure(label, "machines", crowdedWorkers, clusters, workers, constant("uncrowded").likely, machineDeployments)
+  );
+  const more = figure("CPU that crowded workers take beyond others", "s")`
+    (${constant("api-seconds-per-crowded")} + ${constant("core-seconds-per-crowded")}) × ${crowded}`;
+  const seconds = figure("CPU to create the machines", "s", sum, ...taken, more);
   const node = bill.find(({managementCluster, role}) => managementCluster === part.id && role === "control-plane");
   if (!node) throw new Error(`${part.id} has no control plane`);
   const vcpu = node.vcpu.plan; // of one control-plane node
-  const minutes = figure("Time for the CPU to create the machines", "min")`
-    {CPU seconds}${seconds} / ({vCPU}${vcpu} × 60)`;
+  const first = [loadOf(part, context).controlPlaneMachines, nodeMinutes(context)];
+  const minutes = figure("Time for the CPU to create the machines", "min", timeByCpu, ...first, seconds, vcpu);
   return {seconds, vcpu, minutes};
 }
 
@@ -89,15 +102,18 @@ export function creationTimeOf(waits: readonly Wait[]) {
   return {waits, minutes: figure("Time to create the clusters", "min", largest, ...minutes), slowest};
 }
 
+function nodeMinutes(context: Context): Estimate<Value> {
+  return figure("Time until a machine is a node", "min")`
+    max({time to become a node}${rolloutConstant("node-add", context.catalog)},
+    {seconds to create}${paceOf(context).seconds} / 60)`;
+}
+
 /**
  * Minutes until a new cluster is there though nothing else goes on: however few are created, its machines wait for each
  * other. Of several classes the slowest counts.
  */
 export function newClusterMinutes(part: Part, context: Context): Estimate<Value> {
-  const {catalog} = context;
-  const each = figure("Time until a machine is a node", "min")`
-    max({time to become a node}${rolloutConstant("node-add", catalog)},
-    {seconds to create}${paceOf(context).seconds} / 60)`;
+  const each = nodeMinutes(context);
   const clusters = groupsOf(part, context).map(({id, controlPlaneMachines, workers}) => {
     // those of the control plane come one by one, and workers beside them as soon as the first one is there
     const inTurn = figure("Machines created in turn", "machines")`

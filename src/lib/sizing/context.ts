@@ -220,22 +220,28 @@ type UnitCounts = ReturnType<typeof unitCounts>;
 
 const KINDS = "demand/object-kinds.csv";
 
+/** kB for each unit. A row without objects has the bytes that its unit adds to an object of another row. */
+export function sizeOfKind(row: ObjectKind): Value {
+  const [size, bytes] = [figure(`Size of ${row.type}`, "kB"), fromTable(KINDS, row, "bytes")];
+  return row.count ? size`(${fromTable(KINDS, row, "count")} × ${bytes}) / 1000` : size`${bytes} / 1000`;
+}
+
+export const bytesOfKind = ({count, bytes}: ObjectKind) => (count || 1) * bytes;
+
 function unitCounts(catalog: Catalog, provider: Provider) {
   const kinds = kindsOf(catalog, provider);
   const customResources = kinds.filter(({customResource}) => customResource);
   const native = kinds.filter(({customResource}) => !customResource);
   const secrets = kinds.filter(({type}) => type === "Secret");
   const count = (row: ObjectKind) => fromTable(KINDS, row, "count");
-  const size = (row: ObjectKind) => figure(`Size of ${row.type}`, "kB")`
-    (${count(row)} × ${fromTable(KINDS, row, "bytes")}) / 1000`;
   return {
     objects: sums("Objects", "objects", kinds, count),
     customResources: sums("Custom resources", "objects", customResources, count),
     secrets: sums("Secrets", "objects", secrets, count),
-    customKB: sums("Size of the custom resources", "kB", customResources, size),
-    nativeKB: sums("Size of Secrets and the like", "kB", native, size),
+    customKB: sums("Size of the custom resources", "kB", customResources, sizeOfKind),
+    nativeKB: sums("Size of Secrets and the like", "kB", native, sizeOfKind),
     ownObjects: sums("Objects of the provider", "objects", ownKinds(catalog, provider), count),
-    cachedKB: sums("Size of what the provider caches", "kB", cachedKinds(catalog, provider), size),
+    cachedKB: sums("Size of what the provider caches", "kB", cachedKinds(catalog, provider), sizeOfKind),
     series: sums("Series", "series", catalog.seriesPerObject, (row) =>
       fromTable("demand/series-per-object.csv", row, "series")
     )

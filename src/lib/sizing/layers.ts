@@ -188,7 +188,7 @@ export function storedMetrics({demand}: Fleet, context: Context): BillLineValues
     max(${rule("compactor-disk-floor")}, ${disk})`;
   const nothing = {vcpu: none("vCPU"), memoryGiB: none("GiB"), storageGB: none("GB"), instances: one};
   return [
-    {...globalLine("thanos-query", "Thanos query", pairs), instanceRange},
+    {...globalLine("thanos-query", "Thanos query", {...pairs, memoryGiB: pairs.queryGiB}), instanceRange},
     {
       ...globalLine("thanos-store", "Thanos store", {...pairs, storageGB: rule("node-storage-floor")}),
       instanceRange,
@@ -218,7 +218,9 @@ function thanosInstances({series}: FleetDemand, context: Context) {
   const instances = figure("Instances", "instances", machinesFor, copies, series, most);
   const filled = figure("Full instances", "instances", machinesFilled, copies, series, most);
   const held = figure("Series of each", "series")`{copies}${copies} × {series}${series} / {full ones}${filled}`;
-  return {instances, ...thanosSize(held, context), storageGB: none("GB")};
+  const query = [rule("thanos-memory"), rule("thanos-query-memory-per-million-series"), held];
+  const queryGiB = figure("Memory of a Thanos query", "GiB", thanosMemory, ...query);
+  return {instances, ...thanosSize(held, context), queryGiB, storageGB: none("GB")};
 }
 
 /** Two compactors on the same blocks would destroy them: there is one, as large as it has to be. */

@@ -2,6 +2,7 @@ import type {ClusterctlRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {compareVersions, minorOf} from "../catalog/versions.js";
 import type {Estimate} from "../model/estimates.js";
+import {formula} from "../model/formula.js";
 import {layoutConstant} from "../model/rows.js";
 import {sumValues} from "../model/sums.js";
 import {choose, estimateOf, figure, fromScenario, fromTable, type Term, type Value} from "../model/value.js";
@@ -16,10 +17,9 @@ import {platformIdOf} from "./platform.js";
  */
 export function recoveryMinutes(largest: DemandValues, lost: number, left: number, context: Context): Estimate<Value> {
   const {catalog, input} = context;
-  const takeover = {label: "Time until the managers have taken all over", unit: "s"};
   const minutes = figure("Time to restore and take over", "min")`
     ${minutesToRestore("Time to restore", largest.objects.likely, context)}
-    + ${toCreate(takeover, "takeover-seconds", largest, context)} / 60`;
+    + ${takeoverSeconds(largest, context)} / 60`;
   const all = sumValues("Time to restore all", "min", [minutes, ...platformMinutes(largest, context)]);
   const count = (label: string, value: number) => fromScenario("managementClusters", label, "clusters", value);
   const restored = left
@@ -27,6 +27,15 @@ export function recoveryMinutes(largest: DemandValues, lost: number, left: numbe
       {minutes}${all} × ceil({lost}${count("Management clusters lost", lost)} / {left}${count("Management clusters left", left)})`
     : sumValues("Time to build and restore", "min", [layoutConstant("build-management-cluster", catalog), all]);
   return sumValues("Time to react and restore", "min", [input("reactionMinutes"), restored]);
+}
+
+/** From the first resync on, what has been taken over asks for the managers too. */
+export const takeoverTime = formula("{seconds} + {for resyncs} × max(0, {seconds} − {sync period in min} × 60)");
+
+function takeoverSeconds(load: DemandValues, context: Context): Estimate<Value> {
+  const work = toCreate({label: "Work of taking all over", unit: "s"}, "takeover-seconds", load, context);
+  const resyncs = [context.constant("takeover-resyncs"), context.input("syncPeriodMin")];
+  return figure("Time until the managers have taken all over", "s", takeoverTime, work, ...resyncs);
 }
 
 /** Whether the platform has a backup of its own beside that of Cluster API, of whose restores there are reports. */

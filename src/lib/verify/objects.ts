@@ -3,7 +3,7 @@ import type {Catalog} from "../catalog/tables.js";
 import type {Provider} from "../catalog/vocabulary.js";
 import {inNumbers, type Numbers} from "../model/value.js";
 import type {ClusterLoad} from "../sizing/context.js";
-import {kindsOf, unitsOf} from "../sizing/context.js";
+import {bytesOfKind, kindsOf, unitsOf} from "../sizing/context.js";
 import {formatCount} from "../text/format.js";
 import {isObject} from "../text/parse.js";
 import {type Answers, answersFrom} from "./prometheus.js";
@@ -169,7 +169,7 @@ export function storedByKind(load: Numbers<ClusterLoad>, provider: Provider, cat
   const countOf = ({count, per}: (typeof stored)[number]) => count * (units[per] ?? 0);
   const kinds = groups(stored, ({type}) => type).map(([type, rows]) => ({
     ...{type, customResource: rows.some(({customResource}) => customResource), count: sum(rows, countOf)},
-    megabytes: sum(rows, (row) => (countOf(row) * row.bytes) / 1e6)
+    megabytes: sum(rows, (row) => (bytesOfKind(row) * (units[row.per] ?? 0)) / 1e6)
   }));
   return kinds.sort((a, b) => b.megabytes - a.megabytes);
 }

@@ -322,7 +322,7 @@ const onAws = {
 } as const;
 
 test("a purchase in a cloud is the machines to order and those that they replace, for what their terms cost, by hand", () => {
-  const measured = {apiServerMemoryGB: 1.05}; // so that the control plane outgrows its machines before it is split
+  const measured = {apiServerMemoryGB: 1.02}; // so that the control plane outgrows its machines before it is split
   const ahead = growthOf(
     {...onAws, platform: "cluster-api", headroomPercent: 0, policyCap: 540, measured},
     aws,

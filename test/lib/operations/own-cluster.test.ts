@@ -41,6 +41,24 @@ test("judgeCluster(own, plan) defragments an etcd that has the largest quota alr
   expect(mends.filter(({setting}) => /etcd|quota/.test(setting))).toHaveLength(1);
 });
 
+test("judgeCluster(own, plan) lengthens a sync period that a restart would outlast, and shortens none", () => {
+  const advised = (flag: string) =>
+    judged(
+      [/v1.12.3 1 .*/, `v1.14.0 1 --leader-elect ${flag}`],
+      [/nutanix/g, "aws"],
+      ["argoproj.io", "example.org"],
+      [/ 140\b/g, " 1000"],
+      [/ 3100/g, " 15900"]
+    )
+      .mends.flatMap(({command}) => /--sync-period=\w+/.exec(command) ?? [])
+      .join();
+  expect(["", "--sync-period=15m0s", "--sync-period=1h"].map(advised)).toEqual([
+    "--sync-period=20m",
+    "--sync-period=20m",
+    ""
+  ]);
+});
+
 const managers = ["cluster-api", "control-plane-kubeadm", "bootstrap-kubeadm"];
 const components = {
   "capi-controller-manager": "core",

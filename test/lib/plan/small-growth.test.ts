@@ -103,6 +103,11 @@ test.each<[string, Fleet, PriceBookId]>([
     {clusters: 863, density: 1, platform: "argo-cd", centraliseMetrics: true, metricsFilter: "all"},
     "onprem"
   ],
+  [
+    "a small Thanos that outgrows its machines",
+    {clusters: 258, density: 10, platform: "cluster-api", centraliseMetrics: true},
+    "hetzner"
+  ],
   ["unfiltered metrics", {clusters: 830, density: 10, centraliseMetrics: true, metricsFilter: "all"}, "aws"]
 ])("%s: one node more at most, or one at a time", (_, fleet, priceBook) => {
   expect(growsSlowly(fleet, priceBook)).toBe(true);

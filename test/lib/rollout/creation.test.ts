@@ -18,6 +18,15 @@ test("rollout().time is that of the slowest: provider, rate limits, CPU, control
   expect(time.minutes).toBe(Math.max(...time.waits.map(({minutes}) => minutes)));
 });
 
+test("rollout().cpu is more for workers that one MachineDeployment creates at once than for the same in two", () => {
+  const seconds = (machineDeployments: number) =>
+    rolled({clusters: 1, machines: 100, machineDeployments}).cpu.seconds.likely;
+  expect(seconds(2)).toBe(seconds(4));
+  // two runs of 97 workers took 337 and 473 s without the provider, and one of 47 took 116
+  expect(seconds(1)).toSatisfy((one: number) => one > 337 && one < 473);
+  expect(seconds(2) / (2 * 116)).toBeCloseTo(1, 0);
+});
+
 // S004: a new machine takes 2 to 5 minutes to become a node; machines of a control plane are created one by one.
 test("rollout().newCluster is the time of the machines that wait for each other, however few clusters there are", () => {
   const minutes = (input: ScenarioInput) => rolled({clusters: 1, ...input}).newCluster;

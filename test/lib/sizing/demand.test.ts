@@ -18,8 +18,8 @@ test("plan(500 clusters of 20 machines) asks for what was worked out by hand", (
   const own = single({clusters: 500, machines: 10_000});
   expect(own.objects.likely).toBe(49_500);
   expect(own.customResources.likely).toBe(35_000);
-  const cluster = 27.757 + 20.446 + 23.07; // custom resources, those of a MachineDeployment, Secrets and the like
-  const stored = (500 * cluster + 1_500 * (20.362 + 14.3) + 8_500 * (16.612 + 1.85)) / 1_000;
+  const cluster = 27.757 + 20.356 + 23.07; // custom resources, those of a MachineDeployment, Secrets and the like
+  const stored = (500 * cluster + 1_500 * (20.362 + 14.3) + 8_500 * (16.648 + 1.85)) / 1_000;
   expect(own.logicalMB.likely).toBeCloseTo(stored, 6);
   expect(own.etcdCleanMB.likely).toBeCloseTo(12 + 1.2 * stored, 6);
   expect(own.etcdDbMB.likely).toBeCloseTo(12 + 1.2 * (stored + 40 * 500 * 0.0057), 6);

@@ -28,9 +28,7 @@ test("storedByKind(load) has the objects of every kind that a real Cluster API s
       );
       const ofClass = {DevMachineTemplate: 2, KubeadmConfigTemplate: 1}[type] ?? 0; // belong to the class of clusters
       expect([run.id, type, measured?.count]).toEqual([run.id, type, count + ofClass]);
-      // A health check names its machines, 35 bytes each; the model has the size of one for 13 at most.
-      const named = type === "MachineHealthCheck" ? 35 * Math.max(0, run.machines - 13 * run.clusters) : 0;
-      const error = (megabytes * 1e6 + named) / (count * (measured?.meanBytes ?? 0)) - 1;
+      const error = (megabytes * 1e6) / (count * (measured?.meanBytes ?? 0)) - 1;
       // The sizes were fitted to the snapshots alone; templates of the class are smaller, and half of those of one cluster.
       const most = run.section === "Snapshots" ? 0.05 : ofClass ? 0.3 : 0.25;
       expect([run.id, type, Math.abs(error) < most]).toEqual([run.id, type, true]);

@@ -75,7 +75,7 @@ function bounds({min, max}: Range, type: Flag["type"], value: string): string | 
 
 const seconds: Readonly<Record<string, number>> = {h: 3_600, m: 60, s: 1, ms: 1e-3};
 
-function secondsOf(duration: string): number {
+export function secondsOf(duration: string): number {
   const parts = [...duration.matchAll(/([\d.]+)([a-zµμ]+)/g)];
   const sum = parts.reduce((total, [, amount, unit = ""]) => total + Number(amount) * (seconds[unit] ?? 0), 0);
   return duration.startsWith("-") ? -sum : sum;

@@ -50,8 +50,10 @@ function syncSettings(shipped: ShippedManager, context: ConfigContext): ConfigVa
   const catchUp = Math.ceil(restart?.likely ?? 0);
   const longest = inNumbers(() => ruleValue(context.catalog, "longest-sync-period"));
   if (catchUp > syncPeriodMin && longest > syncPeriodMin) {
-    const why = `min(${longest}, 2 × ${catchUp}): twice the minutes of a restart, so that it ends before the next resync`;
-    return [setting(context, {component, name, value: `${Math.min(longest, 2 * catchUp)}m`, why, source: "headroom"})];
+    const times = configRule(context, "sync-period-restarts");
+    const why = `min(${longest}, ${times} × ${catchUp} minutes of a restart): it has to end before the next resync`;
+    const value = `${Math.min(longest, times * catchUp)}m`;
+    return [setting(context, {component, name, value, why, source: "headroom"})];
   }
   const why = "The sync period of the scenario";
   const explain = "scenario.syncPeriodMin";
