@@ -108,6 +108,11 @@ test.each<[string, Fleet, PriceBookId]>([
     {clusters: 258, density: 10, platform: "cluster-api", centraliseMetrics: true},
     "hetzner"
   ],
+  [
+    "a worker whose high end outgrows the disk that it comes with",
+    {clusters: 10, density: 50, platform: "cluster-api", centraliseMetrics: true, metricsFilter: "all"},
+    "hetzner"
+  ],
   ["unfiltered metrics", {clusters: 830, density: 10, centraliseMetrics: true, metricsFilter: "all"}, "aws"]
 ])("%s: one node more at most, or one at a time", (_, fleet, priceBook) => {
   expect(growsSlowly(fleet, priceBook)).toBe(true);
