@@ -71,7 +71,7 @@ function flagsNeeded({limits}: Unnoticed, catalog: Catalog): Notice[] {
   });
 }
 
-/** Advice that a management cluster is beyond while a published measurement ran as much: both are said. */
+/** Advice that a management cluster is beyond while a measurement ran as much: both are said. */
 function advicePassed({limits}: Unnoticed, catalog: Catalog): Notice[] {
   return limits.flatMap(({id, noun, demand, status, managementCluster, capacity, source}) => {
     const advised = limitRowOf(id, catalog).value;

@@ -31,6 +31,8 @@ test("a limit that the flags of the plan lift is fine, with what happens without
   expect(notices.filter(({code}) => code === "flags-needed").map(({message}) => message)).toEqual([
     "Set the flags of this plan: without them a restart of the core controller takes 18 minutes; it should take less than 10."
   ]);
+  const close = plan({clusters: 900, machines: 15_900, provider: "aws", platform: "cluster-api"}, catalog).notices;
+  expect(close.find(({code}) => code === "flags-needed")?.message).toMatch(/takes 10\.\d minutes; .* less than 10\.$/);
   const fixed = plan({clusters: 400, capiVersion: "v1.4"}, catalog).limits; // no flag raises its limit
   expect(fixed.find(({id}) => id === "client-wave")?.status).toBe("over");
 });
