@@ -29,3 +29,15 @@ test.each([
   expect(stdout.split("\n", 1)[0]).toContain(`${times.toLocaleString("en-US")} are wrong`); // one in each copy
   expect(Number(stderr.trim().split("\n").at(-1)) * 1_024).toBeLessThan(600_000_000);
 });
+
+test.each([
+  ["line breaks", "\n"],
+  ["commas", ","],
+  ["empty rows", ",,,,\r\n"]
+])("headroom plan reads a cluster list padded with 30 MB of %s within 400 MB of memory", (_, padding) => {
+  const input = `name,control plane,workers\nshop,3,12\n${padding.repeat(30_000_000 / padding.length)}`;
+  const args = ["--import", AT_EXIT, "bin/headroom.js", "plan", "--classes", "-"];
+  const {stdout, stderr} = spawnSync(process.execPath, args, {input, encoding: "utf8"});
+  expect(JSON.parse(stdout).scenario).toMatchObject({clusters: 1, machines: 15});
+  expect(Number(stderr.trim().split("\n").at(-1)) * 1_024).toBeLessThan(400_000_000);
+});

@@ -2,6 +2,7 @@ import {type CloudProvider, cloudProviders, type PriceBook} from "../catalog/pri
 import type {PriceRow} from "../catalog/price-schemas.js";
 import {architectures, commitments, confidences, continents, priceUnits} from "../catalog/vocabulary.js";
 import {dateReader, type ReadDate} from "../text/dates.js";
+import type {DelimitedRow} from "../text/delimited.js";
 import {type NumberOptions, readNumber} from "../text/numbers.js";
 import {optionNamed} from "../text/parse.js";
 import {columnName, numbersIn, readTextTable, type TableForm} from "../text/tables.js";
@@ -45,10 +46,9 @@ export const priceBookForm: TableForm = {
   dates: "as_of"
 };
 
-function noHeader(rows: readonly (readonly string[])[], separator: string): string {
-  const first = rows.findIndex((cells) => cells.some(Boolean));
-  const got = first < 0 ? "nothing" : JSON.stringify(rows[first]?.join(separator).slice(0, 60));
-  return `row ${Math.max(0, first) + 1}: must name the columns, id and usd among them, got ${got}: write id,usd above the prices`;
+function noHeader([first]: readonly DelimitedRow[], separator: string): string {
+  const got = first ? JSON.stringify(first.cells.join(separator).slice(0, 60)) : "nothing";
+  return `row ${first?.number ?? 1}: must name the columns, id and usd among them, got ${got}: write id,usd above the prices`;
 }
 
 /** The columns of a header by their places; what is no column of a price book is undefined. */
@@ -181,29 +181,25 @@ export class OwnRow {
 export function readOwnRows(text: string, problems: string[]) {
   if (text.length > MOST_CHARACTERS)
     throw new Error(`must be at most ${MOST_CHARACTERS} characters long, got ${text.length}`);
-  const {rows, header, separator} = readTextTable(text, priceBookForm);
-  const names = rows[header];
-  if (!names) throw new Error(noHeader(rows, separator));
-  const columns = columnsOf(names, header + 1);
-  const below = rows.slice(header + 1);
+  const {rows, header, filled: below, separator} = readTextTable(text, priceBookForm);
+  if (!header) throw new Error(noHeader(rows, separator));
+  const names = header.cells;
+  const columns = columnsOf(names, header.number);
   if (below.length > MOST_ROWS) throw new Error(`must have at most ${MOST_ROWS} rows, got ${below.length}`);
   const cellsOf = (wanted: readonly OwnColumn[]) =>
-    below.flatMap((cells) => cells.filter((_, index) => wanted.some((column) => column === columns[index])));
+    below.flatMap(({cells}) => cells.filter((_, index) => wanted.some((column) => column === columns[index])));
   const written: Written = {
     numbers: numbersIn(cellsOf(numberColumns), separator),
     usualMark: separator === "," ? "." : ",",
     dateOf: dateReader(cellsOf(["as_of"]), {months: true})
   };
-  const last = names.findLastIndex(Boolean) + 1;
-  const own = below.flatMap((cells, index) => {
-    if (!cells.some(Boolean)) return [];
-    const number = header + index + 2;
-    if (cells.length < last || cells.slice(last).some(Boolean))
-      throw new Error(`row ${number}: ${cells.length} cells, but the header has ${last}`);
+  const own = below.map(({number, cells, width}) => {
+    if (width < names.length || cells.length > names.length)
+      throw new Error(`row ${number}: ${width} cells, but the header has ${names.length}`);
     const named = columns.flatMap((column, i) => (column ? [[column, unguarded(cells[i] ?? "")] as const] : []));
-    return [new OwnRow(number, new Map(named), problems, written)];
+    return new OwnRow(number, new Map(named), problems, written);
   });
-  const isUnread = (name: string, index: number) => name && !columns[index] && below.some((cells) => cells[index]);
+  const isUnread = (name: string, index: number) => name && !columns[index] && below.some(({cells}) => cells[index]);
   /** Columns that hold something and are none of a price book, by their names in the file. */
   return {rows: own, unread: names.filter(isUnread)};
 }

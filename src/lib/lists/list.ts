@@ -46,13 +46,13 @@ export function listForm(list: List, tables: ListTables) {
  */
 export function readList(text: string, list: List, tables: ListTables) {
   const form = listForm(list, tables);
-  const {rows, header, filled, separator} = readTextTable(text, form);
-  const names = rows[header];
+  const {rows, header, filled, separator, problem} = readTextTable(text, form);
+  if (problem) throw new Error(problem);
+  const names = header?.cells;
   const got = quoted(filled[0]?.cells.join(", ").replace(/\s+/g, " ") ?? "", 100);
   if (!names)
     throw new Error(said(tables, filled.length ? `unnamed/${list}` : "nothing", {columns: form.columns, got}));
-  if (rows.filter((cells) => cells.some(Boolean)).length > form.most)
-    throw new Error(said(tables, "long", {most: MOST_ROWS}));
+  if (rows.length > form.most) throw new Error(said(tables, "long", {most: MOST_ROWS}));
   const columns = form.columnsIn(names);
   const places = [...columns.values()].flatMap(({column, at}) => (column === "name" ? [] : at));
   const {parts, notes} = withoutTotals(filled, columns.get("name")?.at ?? 0, places);

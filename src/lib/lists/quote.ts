@@ -15,7 +15,7 @@ const [LONGEST_NAME, MOST_LINES] = [500, 20];
  * @throws Error that names row and column of what is no number
  */
 export function readQuote(text: string, book: PriceBook, tables: ListTables) {
-  const isOf = ({isHeader}: TableForm) => readTextTable(text, {isHeader, most: MOST_LINES}).header >= 0;
+  const isOf = ({isHeader}: TableForm) => readTextTable(text, {isHeader, most: MOST_LINES}).header !== undefined;
   if (isOf(priceBookForm) || !isOf(listForm("quote", tables))) return undefined;
   const priced = readList(text, "quote", tables).rows.filter(({cell}) => cell("price") && cell("name")); // no sums
   const rows = priced.map(({place, name, number}) => {

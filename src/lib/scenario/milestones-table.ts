@@ -18,13 +18,14 @@ export const milestonesForm: TableForm = {
  * like empty lines. Never throws.
  */
 export function readMilestones(text: string): ReadMilestones {
-  const {rows, header, filled, separator} = readTextTable(text, milestonesForm);
-  const missing = header < 0 ? missingOf(filled[0]) : [];
+  const {header, filled, separator, problem} = readTextTable(text, milestonesForm);
+  if (problem) return {problem};
+  const missing = header ? [] : missingOf(filled[0]);
   if (missing.length)
     return {
       problem: `${filled[0]?.place}: must name ${needed.join(" and ")}, and has no ${missing.join(" and no ")}`
     };
-  const names = rows[header]?.map(columnName);
+  const names = header?.cells.map(columnName);
   const places = milestoneColumns.map((column) => names?.indexOf(column) ?? -1);
   const named = ({place, cells}: TableRow) => ({place, cells: places.map((at) => cells[at] ?? "")});
   const {parts, notes} = withoutTotals(names ? filled.map(named) : filled, 0, [1, 2]);

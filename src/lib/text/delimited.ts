@@ -1,0 +1,90 @@
+/**
+ * Splits CSV and similar text into rows, in memory proportional to the cells that hold something. CSV libraries build every
+ * empty row and cell, so a 30 MB file of line breaks or commas would need gigabytes.
+ */
+
+/** A row with at least one nonempty cell. */
+export interface DelimitedRow {
+  /** The row number that a spreadsheet shows, starting at 1. Empty rows count. */
+  readonly number: number;
+  /** The trimmed cells, up to the last nonempty one. A line break inside a cell becomes a space. */
+  readonly cells: readonly string[];
+  /** The number of cells in the text, including trailing empty ones. */
+  readonly width: number;
+}
+
+export interface DelimitedRows {
+  readonly rows: readonly DelimitedRow[];
+  /** Set if the text has too many cells; `rows` is then empty. */
+  readonly problem?: string;
+}
+
+/** The limit on cells in one table. Empty rows and empty cells at the end of a row do not count. */
+export const MAX_CELLS = 5_000_000;
+
+const LINE_FEED = 10;
+const CARRIAGE_RETURN = 13;
+const QUOTE = 34;
+
+/** Returns the nonempty rows of a text. It stops after `maxRows + 1` rows, so that the caller can tell that there are too many. */
+export function splitRows(text: string, separator: string, maxRows = Number.POSITIVE_INFINITY): DelimitedRows {
+  const separatorCode = separator.charCodeAt(0);
+  const rows: DelimitedRow[] = [];
+  let storedCells = 0;
+  let cells: string[] = [];
+  let number = 1;
+  let width = 0;
+
+  for (let start = 0; start <= text.length && rows.length <= maxRows; ) {
+    const isQuoted = text.charCodeAt(start) === QUOTE;
+    const end = isQuoted ? quotedCellEnd(text, start) : plainCellEnd(text, start, separatorCode);
+    const cell = end === start ? "" : cellText(text, start, end, isQuoted);
+    width++;
+
+    if (cell) {
+      if (storedCells + width > MAX_CELLS) return {rows: [], problem: tooManyCells(number)};
+      while (cells.length < width - 1) cells.push("");
+      cells.push(cell);
+    }
+
+    const next = text.charCodeAt(end);
+    start = end + (next === CARRIAGE_RETURN && text.charCodeAt(end + 1) === LINE_FEED ? 2 : 1);
+    const isRowEnd = end >= text.length || next === LINE_FEED || next === CARRIAGE_RETURN;
+    if (!isRowEnd) continue;
+
+    if (cells.length) {
+      rows.push({number, cells, width});
+      storedCells += cells.length;
+      cells = [];
+    }
+    number++;
+    width = 0;
+  }
+  return {rows};
+}
+
+function plainCellEnd(text: string, start: number, separatorCode: number): number {
+  for (let index = start; index < text.length; index++) {
+    const code = text.charCodeAt(index);
+    if (code === separatorCode || code === LINE_FEED || code === CARRIAGE_RETURN) return index;
+  }
+  return text.length;
+}
+
+/** Returns the index after the closing quote. An unclosed quote runs to the end of the text. */
+function quotedCellEnd(text: string, start: number): number {
+  let quote = text.indexOf('"', start + 1);
+  while (quote >= 0 && text.charCodeAt(quote + 1) === QUOTE) quote = text.indexOf('"', quote + 2);
+  return (quote < 0 ? text.length : quote) + 1;
+}
+
+function cellText(text: string, start: number, end: number, isQuoted: boolean): string {
+  if (!isQuoted) return text.slice(start, end).trim();
+  const unquoted = text.slice(start + 1, end - 1).replaceAll('""', '"');
+  return unquoted.trim().replace(/\s+/g, (space) => (space.includes("\n") ? " " : space));
+}
+
+function tooManyCells(row: number): string {
+  const limit = MAX_CELLS.toLocaleString("en-US");
+  return `row ${row}: the table exceeds ${limit} cells; delete the columns and stray cells that are not needed`;
+}
