@@ -19,7 +19,6 @@ headroom verify --cluster "$LOOKS" --format markdown ${SCENARIO:+--made-by "$SCE
 cat "$folder/said.txt" >&2
 [ "$status" -eq 0 ] || [ "$status" -eq 3 ] || exit "$status"
 [ -n "${FAIL_ON:-}" ] || status=0
-if [ "$status" -eq 3 ]; then printf '\n**Fails.** %s\n' "$(tail -n 1 "$folder/said.txt")" >>"$folder/report.md"; fi
 cat "$folder/report.md" >>"${GITHUB_STEP_SUMMARY:-/dev/stdout}"
 
 if [ -n "${HEADROOM_PULL_REQUEST:-}" ]; then

@@ -16,6 +16,5 @@ node "$package/build/command/start.js" compare "$folder/before.json" "$SCENARIO"
   >"$folder/change.md" 2>"$folder/said.txt" || status=$?
 cat "$folder/said.txt" >&2
 [ "$status" -eq 0 ] || [ "$status" -eq 3 ] || exit "$status"
-if [ "$status" -eq 3 ]; then printf '\n**Fails.** %s\n' "$(tail -n 1 "$folder/said.txt")" >>"$folder/change.md"; fi
 node "$package/build/comment.js" "$folder/change.md"
 exit "$status"

@@ -7,7 +7,7 @@ import {isInClass} from "../plan/capacity.js";
 import {quotaLines} from "../plan/open-quotas.js";
 import type {Plan} from "../plan/plan.js";
 import {limitUsed} from "../sizing/limits.js";
-import {formatCount, formatUsd} from "../text/format.js";
+import {escapeMarkdown, formatCount, formatUsd} from "../text/format.js";
 import type {FailOn} from "./flags.js";
 
 /** What each means is said in data/text/help.txt. */
@@ -67,6 +67,11 @@ export function failedChecks(months: readonly Checked[], catalog: Catalog, {comm
     })
   ];
   return failures.length ? `over: ${failures.join("; ")}` : "";
+}
+
+/** Returns the closing paragraph of a Markdown report that fails `--fail-on`, or "" if it passes. */
+export function failureMarkdown(failure: string): string {
+  return failure && `\n**Fails.** ${escapeMarkdown(failure)}\n`;
 }
 
 /** "residency, the clusters of ..."; limits are listed by themselves. */

@@ -20,7 +20,7 @@ import {endsOf, outcomeAnswer} from "../risk/sensitivity.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {formatLink} from "../scenario/link.js";
 import type {Command} from "./arguments.js";
-import {failedChecks} from "./exit-codes.js";
+import {failedChecks, failureMarkdown} from "./exit-codes.js";
 import {type Answer, type Files, json, type Result} from "./files.js";
 import {grow, sayOfNodes} from "./grow.js";
 import {type Call, callOf, pricedScenario, readScenario, scenarioOf, uncertaintyOf} from "./inputs.js";
@@ -92,7 +92,7 @@ async function compare(call: Call): Promise<Answer> {
   }
   const over = failedChecks(plans.slice(-1), catalog, call);
   if (command.format === "table") return {output: `${compareText(plans)}\n`, over};
-  if (command.format === "markdown") return {output: changeMarkdown(plans, catalog), over};
+  if (command.format === "markdown") return {output: changeMarkdown(plans, catalog) + failureMarkdown(over), over};
   if (command.format === "csv") return {output: `${compareCsv(plans, catalog).trimEnd()}\n`, over};
   const scenarios = plans.map(({name, plan}) => ({name, scenario: plan.scenario, cost: plan.cost?.month}));
   return {output: json({schema: "headroom.compare/1", scenarios, rows: compareAll(plans)}), over};
