@@ -9,9 +9,9 @@ import {quotaProblem} from "../plan/open-quotas.js";
 import {spreadProblemIn} from "../risk/marks.js";
 import {certainAsData, type Uncertainty} from "../risk/parameters.js";
 import {flagOf, type ScenarioInput} from "../scenario/fields.js";
-import {parseGrowthFile, parseScenarioFile} from "../scenario/file.js";
+import {type GrowthFile, parseGrowthFile, parseScenarioFile} from "../scenario/file.js";
 import {formatAmounts} from "../scenario/parse.js";
-import {withOwnBook} from "../scenario/released.js";
+import {VERSION, withOwnBook} from "../scenario/released.js";
 import {bookOfScenario, completeScenario, scenarioProblem} from "../scenario/scenario.js";
 import {firstTen, formatList} from "../text/format.js";
 import {messageOf} from "../text/parse.js";
@@ -22,7 +22,8 @@ export type Call = Awaited<ReturnType<typeof callOf>>;
 
 /** A command with what it reads. Each function throws an Error with one line that names the flag or file. */
 export async function callOf(typed: Command, catalog: Catalog, files: Files) {
-  const command = {...typed, input: await typedInput(typed, files)};
+  const growth = await readGrowthFile(typed.growth, files);
+  const command = {...typed, input: await typedInput(typed, growth.input, files)};
   const say = once(files.say); // plans side by side open the same file
   const book = once((id: PriceBookId) => openBook(id, command, {...files, say}));
   return {
@@ -35,7 +36,8 @@ export async function callOf(typed: Command, catalog: Catalog, files: Files) {
     looks: command.cluster ? (await import("./cluster.js")).looksIn(command.cluster, files) : [],
     withPrices: async (input: ScenarioInput) => ({...catalog, prices: await book(bookOfScenario(input))}),
     withFlags(saved: ScenarioInput): ScenarioInput {
-      const input = command.input.prices ? withOwnBook({...saved, ...command.input}) : {...saved, ...command.input};
+      const merged = {...growth.defaults, ...saved, ...command.input};
+      const input = command.input.prices ? withOwnBook(merged) : merged;
       const problem = scenarioProblem(input);
       if (problem) throw new Error(`--${flagOf(problem.field)} ${problem.message}`);
       return input;
@@ -96,10 +98,22 @@ export async function readScenario(file: string, called: string, {catalog, files
   return input;
 }
 
+async function readGrowthFile(file: string | undefined, files: Files): Promise<GrowthFile> {
+  if (file === undefined) return {input: {}, defaults: {}};
+  const growth = await reading(`--growth ${file}`, () => parseGrowthFile(files.read(file)));
+  if (Object.keys(growth.defaults).length)
+    files.say(
+      `--growth ${file}: using this file's original defaults; set "version": ${VERSION} in it for the current ones`
+    );
+  return growth;
+}
+
 /** The fields that flags set, also by the files that they name. Milestones count unless something names another mode. */
-async function typedInput({input, lists = {}, growth, step}: Command, files: Files): Promise<ScenarioInput> {
-  const saved =
-    growth === undefined ? {} : await reading(`--growth ${growth}`, () => parseGrowthFile(files.read(growth)));
+async function typedInput(
+  {input, lists = {}, step}: Command,
+  saved: ScenarioInput,
+  files: Files
+): Promise<ScenarioInput> {
   const typed = {...input, ...(typeof step === "number" && {purchaseMonths: step})};
   for (const [key, file] of Object.entries(lists) as [ListKey, string][]) {
     const [called, {openList}] = [`--${flagOf(key)} ${file}`, await import("../lists/lists.js")];

@@ -4,7 +4,7 @@ import {type FieldKey, fields, type ScenarioInput} from "./fields.js";
 import {growthFieldNamed} from "./growth-fields.js";
 import {type OpenedScenario, ofSecond, withReadings} from "./link.js";
 import {parseValue} from "./parse.js";
-import {asOfVersion, VERSION} from "./released.js";
+import {asOfVersion, retiredDefaults, VERSION} from "./released.js";
 import {problemText, scenarioProblem, withoutDerivedFields} from "./scenario.js";
 
 export const scenarioSchemaId = "headroom.scenario/2";
@@ -30,9 +30,12 @@ export function parseScenarioFile(text: string, catalog?: Catalog): OpenedScenar
   if (schema === firstScenarioId) return {input: asOfVersion(input, 1)};
   if (schema && version === undefined && catalog) return ofSecond(input, catalog);
   if (version === undefined) return withReadings(input);
-  if (!Number.isInteger(version) || Number(version) < 1 || Number(version) > VERSION)
-    throw new Error(`version must be a whole number from 1 to ${VERSION}, got ${JSON.stringify(version)}`);
-  return {input: asOfVersion(input, Number(version))};
+  return {input: asOfVersion(input, checkVersion(version))};
+}
+
+function checkVersion(version: unknown): number {
+  if (typeof version === "number" && Number.isInteger(version) && version >= 1 && version <= VERSION) return version;
+  throw new Error(`version must be a whole number from 1 to ${VERSION}, got ${JSON.stringify(version)}`);
 }
 
 /** A plan has every field of its time: what it lacks came later. Machines and choices that followed from others do so again. */
@@ -58,15 +61,30 @@ export function checkScenario(object: Readonly<Record<string, unknown>>): Scenar
 
 export const growthFileSchema = "headroom.growth-input/1";
 
+/** Growth files had no version up to this one, so a file without a version keeps its defaults. */
+const UNVERSIONED_GROWTH_FILE = 4;
+
+export interface GrowthFile {
+  /** The settings in the file. */
+  readonly input: ScenarioInput;
+  /** The growth defaults of the file's version that differ from today's. A scenario and flags override them. */
+  readonly defaults: ScenarioInput;
+}
+
 /** @throws Error that names the field and what it takes */
-export function parseGrowthFile(text: string): ScenarioInput {
+export function parseGrowthFile(text: string): GrowthFile {
   const content = parseJson(jsonInText(text).at(-1) ?? text);
   if (!isObject(content)) throw new Error('must be the growth of a fleet, that is {"clustersPercent": 20, ...}');
-  const {schema = growthFileSchema, step = "auto", ...settings} = content;
+  const {schema = growthFileSchema, version = UNVERSIONED_GROWTH_FILE, step = "auto", ...settings} = content;
   if (schema !== growthFileSchema) throw new Error(`schema must be ${growthFileSchema}, got ${JSON.stringify(schema)}`);
   const unknown = Object.keys(settings).find((name) => !growthFieldNamed(name));
   if (unknown !== undefined) throw new Error(`${JSON.stringify(unknown)} is not a field of growth`);
-  return checkScenario({...settings, ...(step !== "auto" && {purchaseMonths: step})});
+
+  const retired = Object.entries(retiredDefaults(checkVersion(version)));
+  return {
+    input: checkScenario({...settings, ...(step !== "auto" && {purchaseMonths: step})}),
+    defaults: Object.fromEntries(retired.filter(([key]) => key === "purchaseMonths" || growthFieldNamed(key)))
+  };
 }
 
 export function formatScenarioFile(input: ScenarioInput): string {

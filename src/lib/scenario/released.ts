@@ -1,5 +1,5 @@
 import type {ScenarioInput} from "./fields.js";
-import {bookOfScenario, buysServers, scenarioProblem} from "./scenario.js";
+import {bookOfScenario, buysServers, defaultControlPlaneMachines, scenarioProblem} from "./scenario.js";
 
 /**
  * What a scenario leaves out means what it meant to the version that wrote it. Each line has the defaults that ended with a
@@ -25,7 +25,8 @@ const ended: readonly ScenarioInput[] = [
   {seriesPerCluster: 7_606}, // 3, from 22 December 2026
   {purchaseMonths: 3}, // 4, from 23 December 2026
   {}, // 5: see below
-  {startsOnDelivery: false} // 6, from 25 December 2026
+  {startsOnDelivery: false}, // 6, from 25 December 2026
+  {controlPlaneMachines: 3} // 7, also for hosted control planes
 ];
 
 /** Up to version 5 these were the newest of their providers, and came with Cluster API v1.14. */
@@ -57,17 +58,23 @@ export function mayBeOfFirstTwo(input: ScenarioInput): boolean {
 
 const SERVER = "onprem/server-usd";
 
+/** Returns the defaults of a version that differ from today's. */
+export function retiredDefaults(version: number): ScenarioInput {
+  return Object.assign({}, ...ended.slice(version - 1).reverse());
+}
+
 /** A scenario with what the version that wrote it took for what is left out. */
 export function asOfVersion(input: ScenarioInput, version: number): ScenarioInput {
-  const all: ScenarioInput = Object.assign({}, ...ended.slice(version - 1).reverse());
-  const {prices: ofServer, seriesPerCluster, purchaseMonths, startsOnDelivery, ...defaults} = all;
+  const all = retiredDefaults(version);
+  const {prices: ofServer, seriesPerCluster, purchaseMonths, startsOnDelivery, controlPlaneMachines, ...defaults} = all;
   const series = input.centraliseMetrics && seriesPerCluster && {seriesPerCluster}; // else nobody counts them
   const prices = ofServer && input.prices?.[SERVER] !== undefined && {prices: {...ofServer, ...input.prices}};
   const isOwn = bookOfScenario({...defaults, ...input}) === "onprem";
   const purchases = isOwn && purchaseMonths && {purchaseMonths}; // clouds sell by the hour
   const start = startsOnDelivery === false && buysServers({...defaults, ...input}) && {startsOnDelivery};
   const capi = version <= 5 && capiOfFifth(input);
-  const whole = {...defaults, ...series, ...purchases, ...start, ...input, ...prices, ...capi};
+  const controlPlane = controlPlaneMachines && defaultControlPlaneMachines(input) === 0 && {controlPlaneMachines};
+  const whole = {...defaults, ...series, ...purchases, ...start, ...controlPlane, ...input, ...prices, ...capi};
   return scenarioProblem(whole) ? {...whole, capiVersion: input.capiVersion ?? "auto"} : whole; // version 1 took any pair
 }
 

@@ -32,7 +32,13 @@ export function completeScenario(given: ScenarioInput, catalog: Catalog): Scenar
   if (input.classes?.length) return {...complete, ...sumOfClasses(input.classes)} as Scenario;
   const clusters = input.clusters ?? defaultClusters(input);
   const machines = Math.max(clusters, input.machines ?? defaultMachines(clusters, catalog));
-  return {...complete, clusters, machines} as Scenario;
+  const controlPlaneMachines = input.controlPlaneMachines ?? defaultControlPlaneMachines(input);
+  return {...complete, clusters, machines, controlPlaneMachines} as Scenario;
+}
+
+/** Returns the control plane machines per cluster if the user sets none: 0 for hosted control planes. Classes set their own. */
+export function defaultControlPlaneMachines({hostedControlPlanes = "managed", classes = []}: ScenarioInput): number {
+  return hostedControlPlanes === "managed" || classes.length ? fields.controlPlaneMachines.default : 0;
 }
 
 /** Environments that are given in clusters add up to the fleet, unless its size is set. */
@@ -76,7 +82,8 @@ function filled(input: ScenarioInput): Record<string, unknown> {
 export function withoutDerivedFields(planned: ScenarioInput, catalog: Catalog): ScenarioInput {
   const {clusters, machines, classes, provider, providerVersion} = planned;
   const derived = choicesOf({...(provider && {provider}), ...(providerVersion && {providerVersion})});
-  const followed = derivedChoices.filter((key) => planned[key] === derived[key]);
+  const followed: FieldKey[] = derivedChoices.filter((key) => planned[key] === derived[key]);
+  if (planned.controlPlaneMachines === defaultControlPlaneMachines(planned)) followed.push("controlPlaneMachines");
   const free = followed.length ? without(planned, followed) : planned;
   if (clusters === undefined || classes?.length) return free;
   return machines === defaultMachines(clusters, catalog) ? without(free, ["machines"]) : free;
@@ -226,6 +233,7 @@ export function changedFields(input: ScenarioInput, catalog: Catalog): ScenarioI
   const changed = fieldKeys.filter((key) => {
     if (scenario.classes.length && (key === "clusters" || key === "machines")) return false; // their sums
     if (key === "clusters") return scenario.clusters !== defaultClusters(scenario);
+    if (key === "controlPlaneMachines") return scenario[key] !== defaultControlPlaneMachines(scenario);
     if (key === "provider") return scenario[key] !== fields[key].default;
     return !same(scenario[key], base[key]);
   });

@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {commandLine, outputOf} from "../../cli-files.js";
 
 test("headroom grow takes every field as a flag, a JSON file and a table of milestones; flags win", async () => {
@@ -30,4 +30,38 @@ test("headroom grow fails on a limit that gets over within the horizon, or on a 
   expect((await commandLine(`${fleet} --horizon 21 --fail-on cost>1`)).over).toMatch(
     /^over: cost from 2026-12-01, [\d,]+ USD a month, which is more than 1 USD$/
   );
+});
+
+describe("growth files", () => {
+  const grow = async (settings: object, flags = "") => {
+    const files = {
+      "growth.json": JSON.stringify({clustersPercent: 60, horizon: 6, ...settings}),
+      "fleet.json": '{"purchaseMonths": 6}'
+    };
+    const line = `grow --clusters 900 --hosts new --growth growth.json --today 2026-12-26 ${flags}`;
+    const {growth, start} = JSON.parse(await outputOf(line, files));
+    return {step: growth.step, start};
+  };
+
+  // The expected values are the output of commit 5a499108.
+  test.each([{schema: "headroom.growth-input/1"}, {}])(
+    "keep their step and start without a version: %j",
+    async (file) => {
+      expect(await grow(file)).toEqual({step: 3, start: "2027-01-01"});
+    }
+  );
+
+  test("use the defaults of the version that they name", async () => {
+    expect(await grow({version: 8})).toEqual({step: 12, start: "2027-04-01"});
+    expect(await grow({version: 6})).toEqual({step: 12, start: "2027-01-01"});
+  });
+
+  test("do not override a scenario or a flag with their defaults", async () => {
+    expect((await grow({}, "--scenario fleet.json")).step).toBe(6);
+    expect((await grow({}, "--step 9")).step).toBe(9);
+  });
+
+  test("are rejected if they name a future version", async () => {
+    await expect(grow({version: 99})).rejects.toThrow(/--growth growth.json: version must be .* got 99/);
+  });
 });

@@ -50,7 +50,7 @@ test("growth comes back from the link and the file of its scenario, and from a f
       expect(changedFields(parseLink(formatLink(set, catalog), catalog).input, catalog)).toEqual(set);
       expect(parseScenarioFile(formatScenarioFile(growth)).input).toEqual(growth);
       const {purchaseMonths: step, ...others} = growth;
-      expect(parseGrowthFile(JSON.stringify({schema: growthFileSchema, step, ...others}))).toEqual(growth);
+      expect(parseGrowthFile(JSON.stringify({schema: growthFileSchema, step, ...others})).input).toEqual(growth);
     }),
     {numRuns: tries(100)}
   );
