@@ -11,8 +11,8 @@ sh headroom-cluster.sh --print cronjob [--image NAME]  has the cluster read itse
 sh headroom-cluster.sh --fetch [--out FILE]            writes the weeks that the CronJob has kept to headroom-weeks.txt
 
 It has to get /metrics and the namespace kube-system, and to list nodes, deployments, kubeadmcontrolplanes, clusters,
-machines, machinedeployments, pods in kube-system, and nodes and pods of metrics.k8s.io. What it may not read is named
-and left out.
+machines, machinedeployments, machinepools, pods in kube-system, and nodes and pods of metrics.k8s.io. What it may not
+read is named and left out.
 END
 }
 
@@ -83,7 +83,7 @@ rules:
   - {verbs: [list], apiGroups: [""], resources: [nodes]}
   - {verbs: [list], apiGroups: [apps], resources: [deployments]}
   - {verbs: [list], apiGroups: [metrics.k8s.io], resources: [nodes, pods]}
-  - {verbs: [list], apiGroups: [cluster.x-k8s.io], resources: [clusters, machines, machinedeployments]}
+  - {verbs: [list], apiGroups: [cluster.x-k8s.io], resources: [clusters, machines, machinedeployments, machinepools]}
   - {verbs: [list], apiGroups: [controlplane.cluster.x-k8s.io], resources: [kubeadmcontrolplanes]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -216,6 +216,12 @@ control_planes() {
     sort | uniq -c | awk '{print "control-planes", $1, $2}'
 }
 
+# The size of each MachinePool, whose workers need not have Machines. An autoscaler may own the spec, so the status counts.
+pools() {
+  list machinepools.cluster.x-k8s.io --all-namespaces --output go-template='{{range .items}}{{with .status}}{{or .replicas 0}}{{else}}0{{end}}{{"\n"}}{{end}}' |
+    sort | uniq -c | awk '{print "pools", $1, $2}'
+}
+
 # Objects of Cluster API that the metrics do not count: the API server tells how many follow the first.
 count() {
   kubectl api-resources --categories=cluster-api --no-headers | awk '{print $(NF - 2), $1}' | while read -r version type; do
@@ -277,6 +283,7 @@ everything() {
   fi
   echo "$counted" | awk '{line[NR] = $0; type[NR] = $2} $1 == "objects" && $2 != "other" {has[$2]}
     END {for (i = 1; i <= NR; i++) if (line[i] !~ /^unread / || !(type[i] in has) && !told[type[i]]++) print line[i]}'
+  if echo "$counted" | grep -q '^objects machinepools[.]cluster[.]x-k8s[.]io [1-9]'; then part pools; fi
   server=$(echo "$counted" | sed -n 's/^api-server \([^ ]*\) .*/\1/p')
   [ -n "$server" ] || return 0
   # The same API server again, for what it does in a second: each has counters of its own, and several may answer.

@@ -22,6 +22,7 @@ const MOST_KEPT = 1_000_000;
 
 /** What is of one cluster alone: of the next one it may not be known. */
 const ofCluster = {
+  ...{machines: undefined, workersIn: undefined, machineDeployments: undefined},
   ...{classes: undefined, measured: undefined, ownNodes: undefined},
   ...{platform: undefined, capiVersion: undefined, providerVersion: undefined}
 };
@@ -54,12 +55,13 @@ export function ownCluster(tables: VerifyTables, catalog: Catalog) {
   function planFor(): void {
     const {own, looks, answers = []} = whole.value;
     const found = own ? scenarioOf(own, queries, catalog) : fleetOf(answers, queries, catalog);
-    const [clusters, machines] = [found.clusters ?? 0, found.machines ?? 0];
+    const {clusters = 0, machines} = found;
+    const size = [formatCount(clusters, "clusters"), machines && formatCount(machines, "machines")].filter(Boolean);
     const paced = own && pacedGrowth(paceOf(looks, tables));
     if (clusters)
       change(
         {...(own && ofCluster), ...found, ...(paced && {...paced, to: undefined, growthPercent: undefined})},
-        `This is your cluster: ${formatCount(clusters, "clusters")}, ${formatCount(machines, "machines")}.`
+        `This is your cluster: ${size.join(", ")}.`
       );
   }
 

@@ -5,8 +5,10 @@ import {fasterWords, outgrowing, pacedGrowth, paceOf} from "../operations/pace.j
 import {fieldKeys, fields, type ScenarioInput} from "../scenario/fields.js";
 import {isOfMode} from "../scenario/growth-fields.js";
 import {fieldText} from "../scenario/link.js";
+import {completeScenario} from "../scenario/scenario.js";
 import {formatList} from "../text/format.js";
 import {messageOf} from "../text/parse.js";
+import {describeAssumptions} from "../verify/assumptions.js";
 import {scenarioOf} from "../verify/cluster.js";
 import {type Look, readLooks, seriesOf} from "../verify/looks.js";
 import type {Command} from "./arguments.js";
@@ -67,6 +69,9 @@ export function runningScenario(looks: readonly Look[], saved: ScenarioInput, ca
   if (!clusters && !typed.clusters) tell("has no workload clusters yet: say with --clusters how many to plan");
   const followed = typed.clusters && clusters && machines && Math.round((machines / clusters) * typed.clusters);
   const input = call.withFlags({...found, ...(followed && {machines: followed}), ...saved});
+  if (command.name !== "verify")
+    // verify puts the assumptions in its report
+    for (const sentence of describeAssumptions(input, completeScenario(input, catalog), tables, own)) tell(sentence);
   const pace = paceOf(looks, tables);
   for (const trend of command.name === "verify" ? [] : outgrowing(pace))
     files.say(`--cluster: ${say(tables, "faster/unplanned", {what: fasterWords(trend, tables)})}`);

@@ -3,15 +3,16 @@ import {verifyText} from "../export/terminal.js";
 import {say} from "../model/say.js";
 import {review} from "../operations/review.js";
 import {plan} from "../plan/plan.js";
-import {paragraphs} from "../text/format.js";
+import {escapeMarkdown, paragraphs} from "../text/format.js";
 import {naming} from "../text/parse.js";
-import {fleetOf} from "../verify/cluster.js";
+import {describeAssumptions} from "../verify/assumptions.js";
+import {fleetOf, withSnapshotPools} from "../verify/cluster.js";
 import {fioCommand, readFio} from "../verify/fio.js";
 import {resultsOf} from "../verify/measurements.js";
 import {MOST_LIST_BYTES, readObjectLists} from "../verify/objects.js";
 import {promqlScript, readPrometheus} from "../verify/prometheus.js";
 import {asInputs, failures, isUnchecked, verdict} from "../verify/verdict.js";
-import {exitCode, failedChecks} from "./exit-codes.js";
+import {exitCode, failedChecks, failureMarkdown} from "./exit-codes.js";
 import {type Answer, json} from "./files.js";
 import {type Call, readScenario, scenarioOf} from "./inputs.js";
 
@@ -40,21 +41,24 @@ export async function verify(call: Call): Promise<Answer> {
     command.madeBy === undefined ? undefined : await readScenario(command.madeBy, `--made-by ${command.madeBy}`, call);
   const madeBy = saved && plan(saved, await call.withPrices(saved));
   const {limits} = measured;
+  const isDetected = found.own !== undefined || (answers !== undefined && !isGiven && fleet.clusters !== undefined);
+  const assumptions = isDetected ? describeAssumptions(fleet, planned.scenario, tables, found.own) : [];
   const cluster =
     found.own && review(looks, planned, {catalog, tables: {...files.tables(), ...tables}, today, limits, madeBy});
   const missed = failures(results, tables);
   const asJson = () => ({
     ...{schema: "headroom.verify/1", verdict: verdict(planned, results, tables), missed, read: results.read},
-    ...{fio: results.fio, prometheus: values && measured, cluster},
-    scenario: values && asInputs(values, planned, command.input) // as it was measured, which --scenario takes
+    ...{fio: results.fio, prometheus: values && measured, cluster, assumptions},
+    scenario: values && withSnapshotPools(asInputs(values, planned, command.input), found.own) // for --scenario
   });
   const parts =
     format === "markdown"
-      ? ["### Headroom", cluster && reviewText(cluster, format)]
-      : [cluster && reviewText(cluster, "text"), verifyText(planned, results, tables)];
+      ? ["### Headroom", ...assumptions.map(escapeMarkdown), cluster && reviewText(cluster, format)]
+      : [...assumptions, cluster && reviewText(cluster, "text"), verifyText(planned, results, tables)];
   const output = format === "json" ? json(asJson()) : `${paragraphs(...parts)}\n`;
   if (isUnchecked(results)) return {output, over: "nothing was checked", exitCode: exitCode("nothingChecked")};
   if (!failOn) return {output, over: missed.length ? `missed: ${missed.join("; ")}` : ""};
   const modelled = planned.limits.filter(({id}) => limits.every((limit) => limit.id !== id));
-  return {output, over: failedChecks([{plan: {...planned, limits: [...limits, ...modelled]}}], catalog, call)};
+  const over = failedChecks([{plan: {...planned, limits: [...limits, ...modelled]}}], catalog, call);
+  return {output: format === "markdown" ? output + failureMarkdown(over) : output, over};
 }

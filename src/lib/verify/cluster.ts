@@ -8,6 +8,7 @@ import {largestManaged, plan} from "../plan/plan.js";
 import {capiVersions, fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
 import {scenarioProblem} from "../scenario/scenario.js";
 import type {OwnNodes} from "../sizing/own-nodes.js";
+import {findProviderTypes, withMachinePools} from "./detect-fleet.js";
 import {measuredValues} from "./limits.js";
 import {type Answers, answersFrom} from "./prometheus.js";
 import {asInputs} from "./verdict.js";
@@ -25,7 +26,7 @@ const LAST_SECOND = Date.UTC(2200, 0) / 1000;
 const shapes = new Map(
   Object.entries({
     ...{taken: "#", fingerprint: "w", kubernetes: "w", group: "w", unread: "w", etcd: "", manager: "ww#"},
-    ...{nodes: "#w###", "node-use": "##", "manager-use": "w##", "control-planes": "##"},
+    ...{nodes: "#w###", "node-use": "##", "manager-use": "w##", "control-planes": "##", pools: "##"},
     ...{objects: "w#", bytes: "w#", database: "#", "api-server": "######"}
   })
 );
@@ -61,6 +62,8 @@ export function readCluster(text: string) {
     taken: seconds > 0 && seconds < LAST_SECOND ? new Date(1000 * seconds).toISOString() : "",
     fingerprint: of("fingerprint")[0]?.[0],
     objects,
+    pools: {count: objects.get(`machinepools.${CORE}`) ?? 0, replicas: sumReplicas(of("pools"))},
+    controlPlaneMachines: sumReplicas(of("control-planes")),
     databaseBytes: of("database").map(([bytes]) => Number(bytes))[0],
     kubernetes: of("kubernetes")[0]?.[0],
     nodes: of("nodes").map(nodesIn),
@@ -147,8 +150,7 @@ function answersOf(objects: ReadonlyMap<string, number>, of: RowsOf, quota: numb
   const ofCapi = sum(objects, ([type, count]) => (type.endsWith(CORE) ? count : 0));
   const custom = [...objects].filter(([type]) => isCustom(type));
   const largest = greatest(custom, ([, count]) => count);
-  const machines = [...objects].filter(([type]) => type.endsWith(`machines.infrastructure.${CORE}`));
-  const controlPlanes = of("control-planes").map((values) => values.map(Number));
+  const controllers = of("manager").map(([label = ""]) => label);
   const [first, later] = of("api-server").map((values) => values.map(Number));
   const servers = sum(of("nodes"), ([count, role]) => (role === "control-plane" ? Number(count) : 0));
   const database = of("database").map(([bytes]) => Number(bytes))[0];
@@ -157,13 +159,13 @@ function answersOf(objects: ReadonlyMap<string, number>, of: RowsOf, quota: numb
     clusters: objects.get(`clusters.${CORE}`),
     machines: objects.get(`machines.${CORE}`),
     "machine-deployments": objects.get(`machinedeployments.${CORE}`),
-    "control-plane-machines": sum(controlPlanes, ([count = 0, replicas = 0]) => count * replicas),
+    "control-plane-machines": sumReplicas(of("control-planes")) ?? 0,
     "capi-resources": ofCapi,
     objects: objects.has("secrets") ? ofCapi + (objects.get("secrets") ?? 0) : undefined,
     "custom-resources": sum(custom, ([, count]) => count),
     "largest-type": largest && [largest],
     namespaces: objects.get("namespaces"),
-    provider: machines,
+    provider: findProviderTypes(objects, controllers),
     "etcd-size": database,
     "etcd-quota": quota,
     "etcd-quota-share": quota && database ? database / quota : undefined,
@@ -174,6 +176,11 @@ function answersOf(objects: ReadonlyMap<string, number>, of: RowsOf, quota: numb
     "controller-memory": useOf(of("manager-use"), 2),
     "controller-cpu": useOf(of("manager-use"), 1)
   });
+}
+
+/** Sums rows of the form "count replicas". Returns `undefined` if there are no rows. */
+function sumReplicas(rows: readonly (readonly string[])[]): number | undefined {
+  return rows.length ? sum(rows, ([count, replicas]) => Number(count) * Number(replicas)) : undefined;
 }
 
 const useOf = (rows: readonly (readonly string[])[], column: number) =>
@@ -191,13 +198,18 @@ export function fleetOf(answers: readonly Answers[], queries: readonly Query[], 
   return asInputs(measuredValues(queries, answers), plan({}, catalog), {});
 }
 
+/** Adds the MachinePools of a snapshot, if there is one, to a measured fleet. */
+export function withSnapshotPools(fleet: ScenarioInput, snapshot: OwnCluster | undefined): ScenarioInput {
+  return snapshot ? withMachinePools(fleet, snapshot) : fleet;
+}
+
 /**
  * The scenario that a cluster is: its fleet, versions and platform, and how much more or less than by the model it takes of
  * what it tells of itself.
  */
 export function scenarioOf(own: OwnCluster, queries: readonly Query[], catalog: Catalog): ScenarioInput {
   const values = measuredValues(queries, [own.answers]);
-  const input = fleetOf([own.answers], queries, catalog);
+  const input = withMachinePools(fleetOf([own.answers], queries, catalog), own);
   const quota = quotaOf(own);
   const ownNodes = {
     ...nodeFigures(own.nodes, catalog),

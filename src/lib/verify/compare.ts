@@ -65,7 +65,9 @@ function compared(
 }
 
 function comparedFigures(values: readonly MeasuredValue[], demand: Demand): ComparedFigure[] {
-  return values.flatMap(({query, ...found}) =>
+  // The query counts Machine objects, which the workers of a pool need not have.
+  const comparable = values.filter(({query}) => !(query.id === "machines" && demand.pools));
+  return comparable.flatMap(({query, ...found}) =>
     query.figure
       ? compared(query, found, demand[query.figure], `demand.managementClusters.${demand.id}.${query.figure}`)
       : []

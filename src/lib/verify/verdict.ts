@@ -157,6 +157,6 @@ function rounded(key: FieldKey, value: number): unknown {
 
 /** nutanixmachines is of the provider nutanix; machines that no provider here has are those of another. */
 function providerOf(type: string): unknown {
-  const [, word] = /^(\w+?)(?:machinepool|baremetal)?machines\b/.exec(type) ?? [];
+  const [, word] = /^(\w+?)(?:aso|virtual)?(?:managed)?(?:machinepool|baremetal)?machine(?:pool)?s\b/.exec(type) ?? [];
   return word && (providerWords.get(word) ?? unknownProvider);
 }

@@ -88,3 +88,10 @@ test("53 weeks of a cluster with 1,000 types, 400 of them in use, take less than
   expect(readCluster(file).objects.size).toBe(401);
   expect(53 * file.length).toBeLessThan(1e6);
 });
+
+test("headroom-cluster.sh records the replicas of MachinePools", () => {
+  const pools = `'apiserver_storage_objects{resource="machinepools.cluster.x-k8s.io"} 3' 'process_start`;
+  const counts = metrics("clusters.cluster.x-k8s.io").replace("'process_start", pools);
+  const {file} = run(`${version} ${counts} *"get machinepools"*) printf '%s\\n' 4 10 4;;`);
+  expect(readCluster(file).pools).toEqual({count: 3, replicas: 18});
+});
