@@ -17,6 +17,8 @@ export interface Table<Row extends z.ZodType<{id: string}> = z.ZodType<{id: stri
   readonly file: string;
   readonly row: Row;
   readonly ofProviders?: Need | undefined;
+  /** The CSV files that make up the table, without their extension, if `file` is a directory. */
+  readonly parts?: readonly string[];
 }
 
 function table<Row extends Table["row"]>(file: string, row: Row, ofProviders?: Need): Table<Row> {
@@ -65,7 +67,10 @@ export const modelTables = {
   clusterctl: table("layouts/clusterctl.csv", guide.clusterctlRow),
   notIncluded: table("not-included.csv", guide.notIncludedRow),
   noticeTexts: table("text/notices.csv", guide.noticeTextRow),
-  sentences: table("text/sentences.csv", guide.sentenceRow)
+  sentences: {
+    ...table("text/messages", guide.sentenceRow),
+    parts: ["comparison", "cost", "failures", "growth", "layouts", "plan", "rollout"]
+  }
 };
 
 /** The tables of which no code reads a column: they are shown as they are, and tests hold the model against them. */

@@ -9,6 +9,7 @@ import type {Plan} from "../plan/plan.js";
 import {extraCosts, type RollUp} from "../plan/roll-up.js";
 import {formatCount} from "../text/format.js";
 import {dateText} from "./dates.js";
+import {monthlyDepreciation} from "./depreciation.js";
 import {tierOfRole} from "./gauges.js";
 import {type GrowthMonth, inCents, type Owned} from "./inventory.js";
 import {type Payment, paymentRows} from "./purchases.js";
@@ -32,7 +33,12 @@ export interface Money {
   readonly allMonths: number;
   /** At once after the start: for more than there was, and in place of what has run out. */
   readonly later: number;
+  /** Everything that is paid within the planning horizon. */
   readonly total: number;
+  /** The depreciation, within the horizon, of the existing hosts that the plan uses. It is a cost but not a payment. */
+  readonly depreciation: number;
+  /** The total cost of ownership: `total` plus `depreciation`. */
+  readonly tco: number;
   /** The day that is looked ahead to, as an ISO date, and the months until then. */
   readonly until: string;
   readonly months: number;
@@ -49,11 +55,17 @@ export interface Money {
 }
 
 /** @param payments the start first; none without prices */
-export function moneyOf(months: readonly GrowthMonth[], payments: readonly Payment[]): Money | undefined {
+export function moneyOf(
+  months: readonly GrowthMonth[],
+  payments: readonly Payment[],
+  catalog: Catalog
+): Money | undefined {
   const [start, ...years] = payments;
   const [first, last] = [months[0], months.at(-1)];
   if (!start || !first?.paid || !first.plan.cost || !last?.paid) return undefined;
   const usd = (paid: readonly Payment[], of: (payment: Payment) => number) => inCents(sum(paid, of));
+  const total = usd(payments, (payment) => payment.total);
+  const depreciation = inCents(sum(months.slice(0, -1), ({plan}) => monthlyDepreciation(plan, catalog)));
   return {
     atStart: start.total,
     ownAtStart: paidOnce(first.plan.cost),
@@ -62,7 +74,9 @@ export function moneyOf(months: readonly GrowthMonth[], payments: readonly Payme
     ownEachMonth: first.plan.cost.byKind.find(({id}) => id === "own")?.month.plan ?? 0,
     allMonths: usd(years, ({byMonth}) => byMonth),
     later: usd(years, ({bought, renewed}) => bought + renewed),
-    total: usd(payments, ({total}) => total),
+    total,
+    depreciation,
+    tco: inCents(total + depreciation),
     until: last.fleet.date,
     months: months.length - 1,
     toClusters: last.fleet.clusters === first.fleet.clusters ? null : last.fleet.clusters,
@@ -87,8 +101,7 @@ export function addedTo({begun, plan: {cost}}: GrowthMonth): Owned[] {
 
 /** The three figures in whole USD, as every page and file has them. */
 export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, budget?: number | "awaited") {
-  const whole = (key: "atStart" | "ownAtStart" | "eachMonth" | "lastMonth" | "later" | "total") =>
-    Math.round(money[key]);
+  const whole = (key: "atStart" | "ownAtStart" | "eachMonth" | "lastMonth" | "later" | "tco") => Math.round(money[key]);
   const fillings = {
     ...money,
     until: dateText(money.until),
@@ -109,7 +122,7 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
   return [
     row("start", whole("atStart")),
     row("month", whole("eachMonth")),
-    row("total", whole("total"), ...(budget ? ["budget"] : []))
+    row("total", whole("tco"), ...(budget ? ["budget"] : []))
   ];
 }
 

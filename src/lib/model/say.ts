@@ -4,9 +4,9 @@ import {type Fillings, fill} from "../text/fill.js";
 import type {Notice} from "./bill.js";
 import {rowById} from "./rows.js";
 
-/** A sentence of data/text/sentences.csv. */
+/** Returns a message from data/text/messages with its placeholders filled in. */
 export function say(catalog: Pick<Catalog, "sentences">, id: string, fillings: Fillings = {}): string {
-  return fill(rowById(catalog.sentences, id, "text/sentences.csv").text, fillings);
+  return fill(rowById(catalog.sentences, id, "text/messages").text, fillings);
 }
 
 /** A notice of data/text/notices.csv; `more` is what the table leaves open. */

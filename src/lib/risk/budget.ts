@@ -11,9 +11,9 @@ import {certainAsData, parametersOf, type Uncertainty} from "./parameters.js";
 import {roundDrawn, summaryOf} from "./summary.js";
 
 /**
- * USD within which all that is paid stays in nine of ten draws, to three digits and never below the plan's own; undefined
- * without prices. The fleets of the first and the last day are drawn: in a draw, purchases are as much dearer as the most
- * that those pay at once, and months as much as theirs together.
+ * Returns the P90 budget in USD: the TCO that 90% of simulations stay below, to three digits and never below the plan's TCO.
+ * It is `undefined` without prices. Only the first and the last month are simulated. Each simulation scales the plan's
+ * purchases, monthly payments and depreciation by how much those two months differ from the plan.
  */
 export function budgetOf(
   {growth, money, catalog}: GrowthAhead,
@@ -26,12 +26,17 @@ export function budgetOf(
   const dearer = (key: "upfront" | "eachMonth" | "month", draw: number, of: (usd: number[]) => number | undefined) =>
     (of(drawn.map((results) => results[key][draw] ?? 0)) ?? 0) /
     (of(planned.map((cost) => cost?.[key].plan ?? 0)) || Number.NaN);
+  const plannedHardware = sum(planned, (cost) => cost && cost.month.plan - cost.eachMonth.plan);
+  const hardwareRatio = (draw: number) =>
+    sum(drawn, ({month, eachMonth}) => (month[draw] ?? 0) - (eachMonth[draw] ?? 0)) / plannedHardware;
   const totals = Float64Array.from({length: uncertainty.draws}, (_, draw) => {
     // hosts that are added to those that are there are in no plan's cost: they go with the plan's share of these
     const purchases = dearer("upfront", draw, max) || dearer("month", draw, max) || 1;
-    return (money.atStart + money.later) * purchases + money.allMonths * (dearer("eachMonth", draw, sum) || 1);
+    const payments =
+      (money.atStart + money.later) * purchases + money.allMonths * (dearer("eachMonth", draw, sum) || 1);
+    return payments + (money.depreciation && money.depreciation * hardwareRatio(draw));
   });
-  return Math.max(Math.round(money.total), roundDrawn(summaryOf(totals)?.p90 ?? 0));
+  return Math.max(Math.round(money.tco), roundDrawn(summaryOf(totals)?.p90 ?? 0));
 }
 
 /** The same with what a link says of how sure figures are; marks that the plan cannot have are left out. */

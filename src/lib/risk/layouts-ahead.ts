@@ -62,7 +62,7 @@ function columnOf(option: LayoutOption, ahead: GrowthAhead | undefined, catalog:
     changes: {layout: input.layout, managementClusters: input.managementClusters, regions: input.regions},
     fault: faultOf(plan) || (then ? faultOf(then.plan) : ""),
     buy: ahead ? buyWords(ahead, plan, catalog) : "",
-    usd: ahead?.money?.total,
+    usd: ahead?.money?.tco,
     clusterFails: shortFailure(lost("management-cluster"), catalog),
     regionFails: shortFailure(lost("region"), catalog),
     /** Of workload clusters. */

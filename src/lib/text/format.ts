@@ -57,14 +57,16 @@ export function formatCount(count: number, noun: string): string {
 /** A ratio in per cent, with two digits below 10 %. */
 export function formatPercent(ratio: number): string {
   const percent = 100 * ratio;
-  return `${formatNumber(Math.abs(percent) >= 10 ? Math.round(percent) : Number(percent.toPrecision(2)))} %`;
+  return `${formatNumber(Math.abs(percent) >= 10 ? Math.round(percent) : Number(percent.toPrecision(2)))}%`;
 }
 
 /** A value with its unit, in the singular for one: "1 cluster", "12 vCPU", "5 ms"; a ratio in per cent. */
 export function formatQuantity(value: number, unit: string, write = formatNumber): string {
   if (!unit) return write(value);
   if (unit === "ratio") return formatPercent(value);
-  if (unit.startsWith("USD")) return `${(isAmount(unit) ? formatPrice : formatUnitPrice)(value)} ${unit}`;
+  if (unit.startsWith("USD"))
+    return withDollarSign((isAmount(unit) ? formatPrice : formatUnitPrice)(value)) + unit.slice("USD".length);
+  if (unit.startsWith("%")) return `${write(value)}${unit}`;
   return `${write(value)} ${value === 1 && /[a-z]{3,}s$/.test(unit) ? unit.slice(0, -1) : unit}`;
 }
 
@@ -82,8 +84,18 @@ export function formatMinutes(minutes: number): string {
   return formatNumber(minutes >= 10 ? Math.round(minutes) : minutes);
 }
 
+/** Formats whole dollars: "$1,234". */
 export function formatUsd(usd: number): string {
-  return `${formatNumber(Math.round(usd))} USD`;
+  return withDollarSign(formatNumber(Math.round(usd)));
+}
+
+/** Formats a change in whole dollars: "+$37" or "−$37". */
+export function formatUsdDelta(usd: number): string {
+  return `${Math.round(usd) > 0 ? "+" : ""}${formatUsd(usd)}`;
+}
+
+function withDollarSign(amount: string): string {
+  return amount.startsWith("-") ? `−$${amount.slice(1)}` : `$${amount}`;
 }
 
 export function formatCents(usd: number): string {
@@ -173,7 +185,7 @@ export function textTable(rows: readonly (readonly string[])[]): string {
 }
 
 function pad(cell: string, width: number): string {
-  return /^[\d,. ()-]+$/.test(cell) ? cell.padStart(width) : cell.padEnd(width);
+  return /^[\d,. ()$%+−-]+$/.test(cell) ? cell.padStart(width) : cell.padEnd(width);
 }
 
 export function escapeMarkdown(text: string): string {
