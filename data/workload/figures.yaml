@@ -1,389 +1,404 @@
-# The figures of one workload cluster. A formula is the text that a reader sees, and has its terms in square brackets,
-# behind their names where they have any:
+# The figures for one workload cluster. Each formula is both evaluated and shown to the user. A term is a reference in
+# square brackets, optionally preceded by its display name in braces. Repeat the name alone to use a term again.
 #
-#   [cluster.pods]     another figure of this file      [set:cores]      a field of the workload page
-#   [range:ID]         a row of constants.csv           [value:ID]       its likely value alone
-#   [demand:ID]        of demand/constants.csv          [rollout:ID]     of rollout/constants.csv
-#   [limit:ID]         of limits.csv                    [threshold:ID]   of upstream/kubernetes-thresholds.csv
-#   [etcd:COLUMN]      of the class of etcd's hardware  [given:NAME]     what the plan or a switch decides
-#   [low:TERM]         the low end of a term            [inverse:TERM]   a divisor: the more of it, the less of the figure
+#   [cluster.pods]     another figure in this file        [set:cores]      a field on the Workload cluster page
+#   [range:ID]         a row of constants.csv             [value:ID]       only the likely value of that row
+#   [demand:ID]        a row of demand/constants.csv      [rollout:ID]     a row of rollout/constants.csv
+#   [limit:ID]         a row of limits.csv                [threshold:ID]   a row of upstream/kubernetes-thresholds.csv
+#   [etcd:COLUMN]      a column of the etcd size class    [given:NAME]     a value set by the plan or by a toggle
+#   [low:TERM]         the low value of a term            [inverse:TERM]   a divisor, with low and high swapped
 #
-# An id is the part that shows the figure, and its name there; a figure without a part is a step towards others. A figure
-# with a `field` is called as that field, and is what the field says unless that is auto. A formula that begins with a name,
-# such as ceilingOfRatio, is that rule of src/lib/workload/figures.ts.
+# An id has the form section.name. A figure without a section is an intermediate result. A figure with a `field` uses
+# the label and value of that field, and falls back to its formula if the field is set to auto. A formula that starts
+# with a name, such as ceilingOfRatio, calls that rule in src/lib/workload/figures.ts.
 
-# How large the cluster is: as set, or as the plan's clusters are on average.
+# Cluster size. Defaults to the average workload cluster in the plan.
 - id: cluster.nodes
   field: nodes
   formula: max(1, round({machines}[given:machines] / {clusters}[given:clusters]))
 - id: cluster.pods
   field: pods
-  formula: "{count}[cluster.nodes] × {unit}[value:pods-per-node]"
+  formula: "{nodes}[cluster.nodes] × {pods per node}[value:pods-per-node]"
 - id: cluster.podsPerNode
-  label: Pods of a node
+  label: Pods per node
   unit: pods
-  formula: "{total}[cluster.pods] / max(1, {parts}[cluster.nodes])"
+  formula: "{pods}[cluster.pods] / max(1, {nodes}[cluster.nodes])"
 - id: cluster.containers
   label: Containers
   unit: containers
-  formula: "{count}[cluster.pods] × {unit}[value:containers-per-pod]"
+  formula: "{pods}[cluster.pods] × {containers per pod}[value:containers-per-pod]"
 - id: cluster.namespaces
   field: namespaces
-  formula: max(1, ceil({total}[cluster.pods] / {each}[value:pods-per-namespace]))
+  formula: max(1, ceil({pods}[cluster.pods] / {pods per namespace}[value:pods-per-namespace]))
 - id: cluster.services
   field: services
-  formula: ceil({total}[cluster.pods] / {each}[value:pods-per-service])
+  formula: ceil({pods}[cluster.pods] / {pods per service}[value:pods-per-service])
 - id: cluster.podsPerService
-  label: Pods behind a service
+  label: Pods per service
   unit: pods
-  formula: "{total}[cluster.pods] / max(1, {parts}[cluster.services])"
+  formula: "{pods}[cluster.pods] / max(1, {services}[cluster.services])"
 - id: cluster.deployments
   label: Deployments
   unit: deployments
-  formula: ceil({total}[cluster.pods] / {each}[inverse:range:pods-per-deployment])
+  formula: ceil({pods}[cluster.pods] / {pods per deployment}[inverse:range:pods-per-deployment])
 - id: cluster.churn
   field: churn
-  formula: "{count}[cluster.pods] × {rate}[value:pods-changed-per-second] / {at}[value:pods-at-churn]"
+  formula: >-
+    {pods}[cluster.pods] × {reference churn}[value:pods-changed-per-second]
+    / {reference pod count}[value:pods-at-churn]
 - id: cluster.podsPerNamespace
-  label: Pods of a namespace
+  label: Pods per namespace
   unit: pods
-  formula: "{total}[cluster.pods] / max(1, {parts}[cluster.namespaces])"
+  formula: "{pods}[cluster.pods] / max(1, {namespaces}[cluster.namespaces])"
 - id: cluster.coresPerNamespace
-  label: CPU quota of a namespace, evenly
+  label: CPU quota per namespace (even split)
   unit: cores
   formula: >-
-    {nodes}[cluster.nodes] × {size of a node}[set:cores] × {share for pods in %}[range:quota-share] / 100
-    / {parts}[cluster.namespaces]
+    {nodes}[cluster.nodes] × {cores per node}[set:cores] × {allocatable share in %}[range:quota-share] / 100
+    / {namespaces}[cluster.namespaces]
 - id: cluster.memoryPerNamespace
-  label: Memory quota of a namespace, evenly
+  label: Memory quota per namespace (even split)
   unit: GiB
   formula: >-
-    {nodes}[cluster.nodes] × {size of a node}[set:memory] × {share for pods in %}[range:quota-share] / 100
-    / {parts}[cluster.namespaces]
+    {nodes}[cluster.nodes] × {memory per node}[set:memory] × {allocatable share in %}[range:quota-share] / 100
+    / {namespaces}[cluster.namespaces]
 
-# API servers and etcd. Source: S004's capacities; etcd's benchmark of watches and its hardware classes.
+# API servers and etcd. Sources: the orchestration scaling notes, and etcd's watch benchmark and hardware classes.
 - id: controlPlane.requests
   field: requests
-  formula: "{count}[cluster.nodes] × {unit}[value:requests-per-node]"
+  formula: "{nodes}[cluster.nodes] × {requests per node}[value:requests-per-node]"
 - id: controlPlane.apiServers
   label: API servers
   unit: servers
   formula: ceilingOfRatio [controlPlane.requests] [value:requests-per-api-server]
-- id: controlPlane.etcdRequests # reads that the cache does not answer, and all writes
-  label: Requests to etcd
+- id: controlPlane.etcdRequests # Cache misses plus all writes.
+  label: etcd request rate
   unit: requests/s
   formula: >-
-    max(0, {requests}[controlPlane.requests] − {writes}[controlPlane.writes])
-    × (1 − {share answered from memory in %}[set:cacheHit] / 100) + {writes}
-- id: controlPlane.writes # with events where they are in the same etcd
-  label: Writes to etcd
+    max(0, {requests/s}[controlPlane.requests] − {writes/s}[controlPlane.writes]) × (1
+    − {cache hit rate in %}[set:cacheHit] / 100) + {writes/s}
+- id: controlPlane.writes # Includes events unless they use a separate etcd.
+  label: etcd write rate
   unit: writes/s
   formula: >-
-    {nodes}[cluster.nodes] × ({lease writes each}[demand:node-lease-writes]
-    + {status writes each}[range:status-writes-per-node]) + {pods/s}[cluster.churn]
-    × ({writes each}[range:writes-per-pod] + {events each}[given:eventsOfPod])
+    {nodes}[cluster.nodes] × ({lease writes per node}[demand:node-lease-writes]
+    + {status writes per node}[range:status-writes-per-node]) + {pod churn per second}[cluster.churn]
+    × ({writes per pod}[range:writes-per-pod] + {events per pod}[given:eventsOfPod])
 - id: controlPlane.connections
-  label: Connections to etcd
+  label: etcd connections
   unit: connections
-  formula: "{count}[controlPlane.apiServers] × {unit}[value:etcd-connections]"
+  formula: "{API servers}[controlPlane.apiServers] × {connections per API server}[value:etcd-connections]"
 - id: controlPlane.watches
-  label: Watches of clients
+  label: Client watches
   unit: watches
   formula: >-
-    {count}[cluster.nodes] × {each}[range:watches-per-node] + {other count}[cluster.pods]
-    × {each of those}[range:watches-per-pod]
+    {nodes}[cluster.nodes] × {watches per node}[range:watches-per-node] + {pods}[cluster.pods]
+    × {watches per pod}[range:watches-per-pod]
 - id: controlPlane.watchesPerServer
-  label: Watches of clients at each API server
+  label: Client watches per API server
   unit: watches
-  formula: "{total}[controlPlane.watches] / max(1, {parts}[controlPlane.apiServers])"
-- id: controlPlane.streams # clients watch the API servers, and those watch etcd: each type once
-  label: Watch streams in etcd
+  formula: "{watches}[controlPlane.watches] / max(1, {API servers}[controlPlane.apiServers])"
+- id: controlPlane.streams # Each API server opens one etcd watch per resource type for all its clients.
+  label: etcd watch streams
   unit: streams
-  formula: "{count}[controlPlane.apiServers] × {unit}[range:watched-types]"
+  formula: "{API servers}[controlPlane.apiServers] × {watched resource types}[range:watched-types]"
 - id: connectionMemory
-  label: Memory for connections
+  label: Connection memory
   unit: MB
-  formula: "{count}[controlPlane.connections] × {kB each}[value:connection-kb] / 1,000"
+  formula: "{connections}[controlPlane.connections] × {kB per connection}[value:connection-kb] / 1,000"
 - id: streamMemory
-  label: Memory for streams
+  label: Watch stream memory
   unit: MB
-  formula: "{count}[controlPlane.streams] × {kB each}[value:stream-kb] / 1,000"
+  formula: "{streams}[controlPlane.streams] × {kB per stream}[value:stream-kb] / 1,000"
 - id: controlPlane.etcdStreamMemory
-  label: Memory of etcd for connections and streams
+  label: etcd memory for connections and streams
   unit: MB
   formula: "[connectionMemory] + [streamMemory]"
 - id: controlPlane.events
-  label: Events kept
+  label: Stored events
   unit: events
-  formula: "{rate a second}[cluster.churn] × {each}[range:events-per-pod] × {hours}[value:event-hours] × 3,600"
+  formula: >-
+    {pod churn per second}[cluster.churn] × {events per pod}[range:events-per-pod]
+    × {retention in hours}[value:event-hours] × 3,600
 - id: controlPlane.podsMB
-  label: All pods in etcd
+  label: Total size of pod objects
   unit: MB
-  formula: "{count}[cluster.pods] × {kB each}[range:pod-kb] / 1,000"
-- id: objectsMB # everything but pods, nodes and events as a share of the pods
-  label: Objects in etcd
+  formula: "{pods}[cluster.pods] × {kB per pod}[range:pod-kb] / 1,000"
+- id: objectsMB # Objects other than pods, nodes and events are estimated from the total pod size.
+  label: Total object size in etcd
   unit: MB
   formula: >-
-    ({pods}[cluster.pods] × {kB of a pod}[range:pod-kb] × (1 + {everything else in %}[range:other-share] / 100)
-    + {nodes}[cluster.nodes] × {kB of a node}[range:node-kb] + {events}[given:eventsKept]
-    × {kB of an event}[range:event-kb]) / 1,000
+    ({pods}[cluster.pods] × {kB per pod}[range:pod-kb] × (1 + {other objects in %}[range:other-share] / 100)
+    + {nodes}[cluster.nodes] × {kB per node}[range:node-kb] + {events}[given:eventsKept]
+    × {kB per event}[range:event-kb]) / 1,000
 - id: controlPlane.database
-  label: Database of etcd
+  label: etcd database size
   unit: MB
   formula: >-
-    {objects in MB}[objectsMB] × {bytes in use for each}[demand:bolt-factor]
-    × {bytes in the file for each in use}[demand:fragmentation]
+    {object size in MB}[objectsMB] × {storage overhead factor}[demand:bolt-factor]
+    × {fragmentation factor}[demand:fragmentation]
 - id: controlPlane.etcdVcpu
-  label: vCPU of an etcd member
+  label: vCPU per etcd member
   unit: vCPU
   formula: "[etcd:vcpu]"
 - id: controlPlane.etcdMemory
-  label: Memory of an etcd member
+  label: Memory per etcd member
   unit: GiB
   formula: "[etcd:memoryGiB]"
 - id: controlPlane.etcdIops
-  label: Concurrent IOPS of an etcd member
+  label: Concurrent IOPS per etcd member
   unit: IOPS
   formula: "[etcd:concurrentIops]"
 
-# How fast pods find their nodes: by the benchmark, by the scheduler's calls, by etcd's writes.
+# Scheduling throughput is limited by the benchmark result, the client rate limit and the etcd write rate.
 - id: scheduler.looksAt # Source: numFeasibleNodesToFind in pkg/scheduler/schedule_one.go
-  label: Nodes looked at for a pod
+  label: Nodes scored per pod
   unit: nodes
   formula: >-
-    min({nodes}[cluster.nodes], max({least nodes}[value:score-least-nodes], floor({nodes}
-    × max({least share in %}[value:score-least], {share without nodes in %}[value:score-base] − floor({nodes}
-    / {nodes that take 1 % off}[value:score-nodes])) / 100)))
+    min({nodes}[cluster.nodes], max({minimum nodes}[value:score-least-nodes], floor({nodes}
+    × max({minimum percentage}[value:score-least], {base percentage}[value:score-base] − floor({nodes}
+    / {nodes per percentage point}[value:score-nodes])) / 100)))
 - id: scheduler.benchmark
-  label: Pods a second in the benchmark
+  label: Benchmark throughput
   unit: pods/s
   formula: "[value:scheduler-benchmark]"
 - id: scheduler.byCalls
-  label: Pods a second by the scheduler's calls
+  label: Throughput at the client rate limit
   unit: pods/s
   formula: "[set:schedulerCalls]"
 - id: scheduler.byEtcd
-  label: Pods a second that etcd takes
+  label: Throughput at the etcd write limit
   unit: pods/s
-  formula: "{writes/s}[limit:etcd-writes] / {writes each}[inverse:range:writes-per-pod]"
+  formula: "{writes/s}[limit:etcd-writes] / {writes per pod}[inverse:range:writes-per-pod]"
 - id: scheduler.throughput
-  label: Pods scheduled a second
+  label: Scheduling throughput
   unit: pods/s
   formula: min([value:scheduler-benchmark], [set:schedulerCalls], [scheduler.byEtcd])
 - id: scheduler.allPods
-  label: Time to reschedule every pod
+  label: Time to reschedule all pods
   unit: min
-  formula: "{count}[cluster.pods] / ({a second}[inverse:scheduler.throughput] × 60)"
+  formula: "{pods}[cluster.pods] / ({pods per second}[inverse:scheduler.throughput] × 60)"
 
-# Time to add and to remove nodes, in S004's steps and in those of Cluster Autoscaler: one after the other, after
-# something was waited for. Nothing to do takes no time.
+# Node scaling times, with batch sizes from the orchestration scaling notes and from the Cluster Autoscaler defaults.
+# Batches run in sequence after an initial delay. The time is zero if no nodes change.
 - id: pending
-  label: Time pods are pending
+  label: Pod pending time
   unit: min
   formula: "{seconds}[value:pending-seconds] / 60"
 - id: nodes.added
-  label: Steps to add the nodes
+  label: Scale-up batches
   unit: steps
   formula: ceilingOfRatio [set:nodesToAdd] [value:nodes-added]
 - id: nodes.addMinutes
-  label: Time to add the nodes
+  label: Scale-up time
   unit: min
-  formula: "{steps}[nodes.added] × {minutes each}[rollout:node-add] + ({steps} > 0) × {wait in min}[pending]"
+  formula: >-
+    {batches}[nodes.added] × {minutes per batch}[rollout:node-add] + ({batches} > 0) × {delay in minutes}[pending]
 - id: addedByDefault
-  label: Steps by default to add the nodes
+  label: Scale-up batches (autoscaler defaults)
   unit: steps
   formula: ceilingOfRatio [set:nodesToAdd] [value:nodes-added-default]
 - id: nodes.addMinutesByDefault
-  label: Time by default to add the nodes
+  label: Scale-up time (autoscaler defaults)
   unit: min
-  formula: "{steps}[addedByDefault] × {minutes each}[rollout:node-add] + ({steps} > 0) × {wait in min}[pending]"
+  formula: >-
+    {batches}[addedByDefault] × {minutes per batch}[rollout:node-add] + ({batches} > 0) × {delay in minutes}[pending]
 - id: nodes.removed
-  label: Steps to remove the nodes
+  label: Scale-down batches
   unit: steps
   formula: ceilingOfRatio [set:nodesToRemove] [value:nodes-removed]
 - id: nodes.removeMinutes
-  label: Time to remove the nodes
+  label: Scale-down time
   unit: min
   formula: >-
-    {steps}[nodes.removed] × {minutes each}[rollout:node-drain] + ({steps} > 0)
-    × {wait in min}[value:unneeded-minutes]
+    {batches}[nodes.removed] × {minutes per batch}[rollout:node-drain] + ({batches} > 0)
+    × {delay in minutes}[value:unneeded-minutes]
 - id: drainedByDefault
-  label: Steps by default to drain the nodes
+  label: Scale-down batches (autoscaler defaults)
   unit: steps
   formula: ceilingOfRatio [set:nodesToRemove] [value:nodes-drained-default]
 - id: nodes.removeMinutesByDefault
-  label: Time by default to remove the nodes
+  label: Scale-down time (autoscaler defaults)
   unit: min
   formula: >-
-    {steps}[drainedByDefault] × {minutes each}[rollout:node-drain] + ({steps} > 0)
-    × {wait in min}[value:unneeded-minutes]
+    {batches}[drainedByDefault] × {minutes per batch}[rollout:node-drain] + ({batches} > 0)
+    × {delay in minutes}[value:unneeded-minutes]
 
-# Addresses of pods and services.
+# Pod and service IP addresses.
 - id: addresses.perNode
-  label: Addresses of a node
+  label: IP addresses per node
   unit: addresses
-  formula: 2^(32 − {prefix}[set:nodeMask]) − {reserved}[value:reserved-addresses]
+  formula: 2^(32 − {node prefix length}[set:nodeMask]) − {reserved addresses}[value:reserved-addresses]
 - id: addresses.fit
-  label: Pods that fit on a node
+  label: Pods per node (maximum)
   unit: pods
   formula: >-
-    max(1, min({addresses}[addresses.perNode] − {the node's own}[value:gateway-addresses],
-    {most pods}[set:maxPods]))
+    max(1, min({addresses}[addresses.perNode] − {gateway addresses}[value:gateway-addresses], {maxPods}[set:maxPods]))
 - id: addresses.threshold
-  label: Pods of a node that Kubernetes tests
+  label: Pods per node (recommended)
   unit: pods
-  formula: min({threshold}[threshold:node-pods], 10 × {cores}[set:cores])
+  formula: min({Kubernetes threshold}[threshold:node-pods], 10 × {cores per node}[set:cores])
 - id: addresses.nodesForPods
-  label: Nodes that the pods need at least
+  label: Minimum nodes for all pods
   unit: nodes
-  formula: ceil({total}[cluster.pods] / {each}[addresses.fit])
+  formula: ceil({pods}[cluster.pods] / {maximum pods per node}[addresses.fit])
 - id: addresses.range
   field: podRange
-  formula: "{prefix of one}[set:nodeMask] − ceil(log2(max(1, {count}[cluster.nodes])))"
+  formula: "{node prefix length}[set:nodeMask] − ceil(log2(max(1, {nodes}[cluster.nodes])))"
 - id: addresses.ranges
-  label: Nodes that the range of all pods holds
+  label: Node capacity of the pod CIDR
   unit: nodes
   formula: >-
-    2^min({prefix of one}[set:nodeMask] − {prefix of all}[addresses.range], {most bits between}[value:range-bits])
+    2^min({node prefix length}[set:nodeMask]
+    − {pod CIDR prefix length}[addresses.range], {maximum prefix difference}[value:range-bits])
 - id: largestRange
-  label: Nodes that the largest range holds
+  label: Node capacity of the largest pod CIDR
   unit: nodes
-  formula: 2^{bits}[value:range-bits]
-- id: addresses.serviceRange # the longest with an address for each service beside the two that no host has
-  label: Prefix of the range of services
+  formula: 2^{maximum prefix difference}[value:range-bits]
+- id: addresses.serviceRange # The longest prefix that fits all services and the two reserved addresses.
+  label: Service CIDR prefix length
   unit: ""
   formula: >-
-    32 − min({most bits}[value:service-range-bits], ceil(log2({services}[cluster.services]
-    + {reserved}[value:reserved-addresses])))
+    32 − min({maximum host bits}[value:service-range-bits], ceil(log2({services}[cluster.services]
+    + {reserved addresses}[value:reserved-addresses])))
 
-# CoreDNS replicas by S004's rule, by what CoreDNS measured, and by nodes and cores.
+# CoreDNS replicas according to the orchestration scaling notes, the CoreDNS benchmark and proportional autoscaling.
 - id: dns.queries
   field: dnsQueries
-  formula: "{count}[cluster.pods] × {unit}[value:dns-queries-per-pod]"
+  formula: "{pods}[cluster.pods] × {queries per pod}[value:dns-queries-per-pod]"
 - id: dns.replicas
   label: CoreDNS replicas
   unit: replicas
-  formula: max({floor}[value:dns-replicas], ceil({load}[dns.queries] / {capacity}[value:dns-per-replica]))
+  formula: >-
+    max({minimum replicas}[value:dns-replicas], ceil({queries/s}[dns.queries]
+    / {capacity per replica}[value:dns-per-replica]))
 - id: dns.capacity
-  label: Queries they answer
+  label: CoreDNS query capacity
   unit: queries/s
-  formula: "{count}[dns.replicas] × {unit}[value:dns-per-replica]"
+  formula: "{replicas}[dns.replicas] × {capacity per replica}[value:dns-per-replica]"
 - id: dns.internal
-  label: Replicas, all queries internal
+  label: Replicas if all queries are internal
   unit: replicas
   formula: ceilingOfRatio [dns.queries] [value:dns-internal]
 - id: dns.external
-  label: Replicas, all queries external
+  label: Replicas if all queries are external
   unit: replicas
   formula: ceilingOfRatio [dns.queries] [value:dns-external]
 - id: dns.byNodes
-  label: Replicas by nodes and cores
+  label: Replicas with proportional autoscaling
   unit: replicas
   formula: >-
-    max(ceil({nodes}[cluster.nodes] / {nodes for each}[value:dns-nodes-per-replica]), ceil({nodes}
-    × {cores of a node}[set:cores] / {cores for each}[value:dns-cores-per-replica]))
+    max(ceil({nodes}[cluster.nodes] / {nodes per replica}[value:dns-nodes-per-replica]), ceil({nodes}
+    × {cores per node}[set:cores] / {cores per replica}[value:dns-cores-per-replica]))
 - id: dns.memory
-  label: Memory of a replica
+  label: Memory per replica
   unit: MB
   formula: >-
-    ({pods}[cluster.pods] + {services}[cluster.services]) × {MB each}[value:dns-memory-per-object]
-    + {MB without}[value:dns-memory-base]
+    ({pods}[cluster.pods] + {services}[cluster.services]) × {MB per object}[value:dns-memory-per-object]
+    + {baseline MB}[value:dns-memory-base]
 
-# Network policies, as many for the pods as in S004's example until set.
+# Network policies. The default ratio of pods to policies comes from the orchestration scaling notes.
 - id: policies.policies
   field: policies
-  formula: ceil({total}[cluster.pods] / {each}[value:pods-per-policy])
+  formula: ceil({pods}[cluster.pods] / {pods per policy}[value:pods-per-policy])
 - id: policies.podsEach
-  label: Pods for each policy
+  label: Pods per policy
   unit: pods
-  formula: "{total}[cluster.pods] / max(1, {parts}[policies.policies])"
+  formula: "{pods}[cluster.pods] / max(1, {policies}[policies.policies])"
 - id: policies.perNamespace
-  label: Policies of a namespace
+  label: Policies per namespace
   unit: policies
-  formula: "{total}[policies.policies] / max(1, {parts}[cluster.namespaces])"
+  formula: "{policies}[policies.policies] / max(1, {namespaces}[cluster.namespaces])"
 
 # Volumes.
 - id: volumes.volumes
   field: volumes
-  formula: ceil({total}[cluster.pods] / {each}[value:pods-per-volume])
+  formula: ceil({pods}[cluster.pods] / {pods per volume}[value:pods-per-volume])
 - id: volumes.provisionHours
-  label: Time to provision all
+  label: Time to provision all volumes
   unit: h
-  formula: "{count}[volumes.volumes] / ({a minute}[value:provisions-per-minute] × 60)"
+  formula: "{volumes}[volumes.volumes] / ({volumes per minute}[value:provisions-per-minute] × 60)"
 - id: volumes.attachMinutes
-  label: Time to attach all
-  unit: min
-  formula: "{count}[volumes.volumes] × {seconds each}[value:attach-seconds] / ({at once}[value:attach-at-once] × 60)"
-- id: volumes.attachMinutesByDefault
-  label: Time by default to attach all
+  label: Time to attach all volumes
   unit: min
   formula: >-
-    {count}[volumes.volumes] × {seconds each}[value:attach-seconds] / ({at once}[value:attach-at-once-default] × 60)
+    {volumes}[volumes.volumes] × {seconds per volume}[value:attach-seconds] / ({concurrency}[value:attach-at-once]
+    × 60)
+- id: volumes.attachMinutesByDefault
+  label: Time to attach all volumes (CSI defaults)
+  unit: min
+  formula: >-
+    {volumes}[volumes.volumes] × {seconds per volume}[value:attach-seconds]
+    / ({concurrency}[value:attach-at-once-default] × 60)
 - id: volumes.mountMinutes
-  label: Time to mount all
+  label: Time to mount all volumes
   unit: min
-  formula: "{count}[volumes.volumes] × {seconds each}[value:mount-seconds] / ({at once}[value:attach-at-once] × 60)"
+  formula: >-
+    {volumes}[volumes.volumes] × {seconds per volume}[value:mount-seconds] / ({concurrency}[value:attach-at-once] × 60)
 - id: volumes.detachMinutes
-  label: Time to detach all
+  label: Time to detach all volumes
   unit: min
-  formula: "{count}[volumes.volumes] × {seconds each}[value:detach-seconds] / ({at once}[value:attach-at-once] × 60)"
+  formula: >-
+    {volumes}[volumes.volumes] × {seconds per volume}[value:detach-seconds] / ({concurrency}[value:attach-at-once]
+    × 60)
 - id: volumes.perNode
-  label: Volumes of a node
+  label: Volumes per node
   unit: volumes
-  formula: "{total}[volumes.volumes] / max(1, {parts}[cluster.nodes])"
+  formula: "{volumes}[volumes.volumes] / max(1, {nodes}[cluster.nodes])"
 - id: volumes.nodesForEbs
-  label: Nodes that the volumes need at least, Amazon EBS
+  label: Minimum nodes (Amazon EBS)
   unit: nodes
-  formula: ceil({total}[volumes.volumes] / {each}[value:volumes-ebs])
+  formula: ceil({volumes}[volumes.volumes] / {volumes per node}[value:volumes-ebs])
 - id: volumes.nodesForPd
-  label: Nodes that the volumes need at least, Google Persistent Disk
+  label: Minimum nodes (Google Persistent Disk)
   unit: nodes
-  formula: ceil({total}[volumes.volumes] / {each}[value:volumes-pd])
+  formula: ceil({volumes}[volumes.volumes] / {volumes per node}[value:volumes-pd])
 - id: volumes.nodesForAzure
-  label: Nodes that the volumes need at least, Azure Disk
+  label: Minimum nodes (Azure Disk)
   unit: nodes
-  formula: ceil({total}[volumes.volumes] / {each}[value:volumes-azure])
+  formula: ceil({volumes}[volumes.volumes] / {volumes per node}[value:volumes-azure])
 
-# What a horizontal pod autoscaler makes of its metric, and how long it takes to get there.
+# The replica count that a HorizontalPodAutoscaler calculates, and the time to reach it.
 - id: hpa.raw
-  label: Replicas times metric over target
+  label: Replicas before rounding
   unit: replicas
-  formula: "{replicas}[set:hpaReplicas] × {metric}[set:hpaMetric] / {target}[set:hpaTarget]"
-- id: hpa.wanted # rounded up, unless the ratio is so near to 1 that nothing changes
-  label: Replicas wanted
+  formula: "{current replicas}[set:hpaReplicas] × {metric}[set:hpaMetric] / {target}[set:hpaTarget]"
+- id: hpa.wanted # Rounded up. Unchanged if the metric is within the tolerance.
+  label: Desired replicas
   unit: replicas
   formula: >-
     |{metric}[set:hpaMetric] / {target}[set:hpaTarget] − 1| ≤ {tolerance in %}[set:hpaTolerance] / 100
-    ? {replicas}[set:hpaReplicas] : ceil({replicas} × {metric} / {target})
+    ? {current replicas}[set:hpaReplicas] : ceil({current replicas} × {metric} / {target})
 - id: hpa.desired
-  label: Replicas it sets
+  label: Replicas after min/max limits
   unit: replicas
-  formula: min({most}[set:hpaMax], max({least}[set:hpaMin], {wanted}[hpa.wanted]))
-- id: hpa.minutes # so many times as many a minute, or after a window down by so much a minute
-  label: Time at S004's pace
+  formula: min({maxReplicas}[set:hpaMax], max({minReplicas}[set:hpaMin], {desired replicas}[hpa.wanted]))
+- id: hpa.minutes # Scales up by a factor per minute, or down by a percentage per minute after the window.
+  label: Scaling time (policy from the orchestration scaling notes)
   unit: min
   formula: >-
-    {wanted}[hpa.desired] > {replicas}[set:hpaReplicas] ? ceil(ln({wanted} / {replicas})
-    / ln({times a minute}[value:hpa-up-factor])) : ({wanted} < {replicas})
-    × ({window in min}[value:hpa-stabilisation] + ceil(ln({wanted} / {replicas})
-    / ln(1 − {less a minute in %}[value:hpa-down-share] / 100)))
+    {desired replicas}[hpa.desired] > {current replicas}[set:hpaReplicas] ? ceil(ln({desired replicas}
+    / {current replicas}) / ln({scale-up factor per minute}[value:hpa-up-factor]))
+    : ({desired replicas} < {current replicas}) × ({stabilization window in minutes}[value:hpa-stabilisation]
+    + ceil(ln({desired replicas} / {current replicas}) / ln(1 − {scale-down per minute in %}[value:hpa-down-share]
+    / 100)))
 - id: hpa.minutesByDefault
-  label: Time at the default pace
+  label: Scaling time (default policy)
   unit: min
   formula: >-
     paceByDefault [set:hpaReplicas] [hpa.desired] [value:hpa-default-pods] [value:hpa-default-seconds] [value:hpa-stabilisation]
 
-# The Prometheus of the cluster, by the rules that size that of a management cluster: samplesGB and memoryForSeries.
+# The cluster's Prometheus, sized with the same rules as for a management cluster: samplesGB and memoryForSeries.
 - id: metrics.series
   label: Series
   unit: series
   formula: >-
-    {count}[cluster.pods] × {each}[range:series-per-pod] + {other count}[cluster.nodes]
-    × {each of those}[demand:series-per-management-node]
+    {pods}[cluster.pods] × {series per pod}[range:series-per-pod] + {nodes}[cluster.nodes]
+    × {series per node}[demand:series-per-management-node]
 - id: metrics.samples
-  label: Samples a second
+  label: Ingestion rate
   unit: samples/s
-  formula: "{total}[metrics.series] / {parts}[set:scrapeInterval]"
+  formula: "{series}[metrics.series] / {scrape interval in s}[set:scrapeInterval]"
 - id: metrics.disk
   label: Disk
   unit: GB
@@ -397,78 +412,79 @@
   unit: servers
   formula: ceilingOfRatio [metrics.series] [limit:series]
 
-# Traces of the requests to the API that are kept, and those a collector must see to choose.
+# API request traces. With tail-based sampling, the collector receives every trace and keeps a sample.
 - id: tracing.kept
-  label: Traces kept
+  label: Sampled traces
   unit: traces/s
   formula: >-
-    {requests/s}[controlPlane.requests] × (min(100, {failed in %}[set:errors] + {slow in %}[set:slow])
-    + {of the others in %}[set:traced] / 100 × max(0, 100 − {failed in %} − {slow in %})) / 100
+    {requests/s}[controlPlane.requests] × (min(100, {failed requests in %}[set:errors]
+    + {slow requests in %}[set:slow]) + {sampling rate in %}[set:traced] / 100 × max(0, 100 − {failed requests in %}
+    − {slow requests in %})) / 100
 - id: tracing.keptADay
-  label: Traces kept a day
+  label: Sampled traces per day
   unit: million
-  formula: "{a second}[tracing.kept] × 86,400 / 10^6"
+  formula: "{traces/s}[tracing.kept] × 86,400 / 10^6"
 - id: tracing.seen
-  label: Traces the collector must see
+  label: Traces received by the collector
   unit: traces/s
   formula: "[controlPlane.requests]"
 
-# What is saved of the cost of all nodes: those no longer needed, and part of those that are spot machines.
-- id: savings.packed # the same pods on nodes that are filled better; never more nodes than there are
-  label: Nodes after packing
+# Node cost savings from removing nodes and from the spot discount.
+- id: savings.packed # The same pods at higher utilization, capped at the current node count.
+  label: Nodes after bin packing
   unit: nodes
   formula: >-
-    min({nodes}[cluster.nodes], max(1, ceil({nodes} × {filled now in %}[set:packedNow]
-    / {could be filled in %}[set:packedTarget])))
+    min({nodes}[cluster.nodes], max(1, ceil({nodes} × {current utilization in %}[set:packedNow]
+    / {target utilization in %}[set:packedTarget])))
 - id: savings.fewer
   label: Nodes saved
   unit: nodes
-  formula: "{whole}[cluster.nodes] − {part}[savings.packed]"
+  formula: "{nodes}[cluster.nodes] − {nodes after bin packing}[savings.packed]"
 - id: savings.spot
-  label: Spot machines among them
+  label: Spot nodes after bin packing
   unit: nodes
-  formula: floor({share in %}[set:spotShare] % × {count}[savings.packed])
+  formula: floor({spot share}[set:spotShare] % × {nodes after bin packing}[savings.packed])
 - id: savings.byPacking
-  label: Saved by packing
+  label: Savings from bin packing
   unit: "%"
   formula: >-
-    100 × (1 − ({nodes packed}[savings.packed] − {spot machines}[given:noSpot] × {saving in %}[set:spotSaving]
-    / 100) / {nodes}[cluster.nodes])
+    100 × (1 − ({nodes after bin packing}[savings.packed] − {spot nodes}[given:noSpot]
+    × {spot discount in %}[set:spotSaving] / 100) / {nodes}[cluster.nodes])
 - id: savings.saved
-  label: Saved by packing and spot machines
+  label: Savings from bin packing and spot nodes
   unit: "%"
   formula: >-
-    100 × (1 − ({nodes packed}[savings.packed] − {spot machines}[savings.spot] × {saving in %}[set:spotSaving]
-    / 100) / {nodes}[cluster.nodes])
+    100 × (1 − ({nodes after bin packing}[savings.packed] − {spot nodes}[savings.spot]
+    × {spot discount in %}[set:spotSaving] / 100) / {nodes}[cluster.nodes])
 
-# Nodes and pods of so many clusters like this one. Source: Karmada's test of 100 clusters.
+# Totals for a federation of identical clusters. Source: Karmada's 100-cluster test.
 - id: federation.nodes
-  label: Nodes of all members
+  label: Total nodes in all clusters
   unit: nodes
-  formula: "{count}[set:members] × {unit}[cluster.nodes]"
+  formula: "{clusters}[set:members] × {nodes}[cluster.nodes]"
 - id: federation.pods
-  label: Pods of all members
+  label: Total pods in all clusters
   unit: pods
-  formula: "{count}[set:members] × {unit}[cluster.pods]"
+  formula: "{clusters}[set:members] × {pods}[cluster.pods]"
 
-# What only limits.csv beside this file asks for.
+# Figures used only by limits.csv in this directory.
 - id: namespaceServices
-  label: Services of a namespace
+  label: Services per namespace
   unit: services
-  formula: "{total}[cluster.services] / max(1, {parts}[cluster.namespaces])"
+  formula: "{services}[cluster.services] / max(1, {namespaces}[cluster.namespaces])"
 - id: namespaceDeployments
-  label: Deployments of a namespace
+  label: Deployments per namespace
   unit: deployments
-  formula: "{total}[cluster.deployments] / max(1, {parts}[cluster.namespaces])"
+  formula: "{deployments}[cluster.deployments] / max(1, {namespaces}[cluster.namespaces])"
 - id: fullestType
-  label: Objects of the fullest type
+  label: Objects of the most numerous resource type
   unit: objects
   formula: max([cluster.pods], [cluster.services], [volumes.volumes])
 - id: typeSize
-  label: Size of a type
+  label: Maximum size per resource type
   unit: MB
   formula: "{GB}[threshold:type-size] × 1,000"
 - id: etcdQuota
-  label: Quota of etcd
+  label: etcd quota
   unit: MB
   formula: "{GiB}[limit:etcd-db] × 1,073.741824"
