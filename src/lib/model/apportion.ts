@@ -51,7 +51,7 @@ export function regionSeats(index: number, noun = "region"): Rule {
     prose: "apportioned",
     names: [],
     write: (house, ...weights) =>
-      `${noun} ${index + 1} of ${house} split by the shares ${weights.join(" : ")}, one each first`,
+      `share of ${noun} ${index + 1} when ${house} is split ${weights.join(" : ")} (each ${noun} gets one first)`,
     apply: (house, ...weights) => seatsOf(house, ...weights)[index] ?? 0
   };
 }
@@ -65,8 +65,8 @@ export const seatsOf = once(
 /** Whole numbers of parts as even as can be, the larger ones first; `index` counts from 0. */
 export function evenShare(index: number): Rule {
   return {
-    names: ["total", "parts"],
-    write: (total, parts) => `ceil(${index ? `(${total} − ${index})` : total} / ${parts}), larger parts first`,
+    names: ["total", "management clusters"],
+    write: (total, parts) => `ceil(${index ? `(${total} − ${index})` : total} / ${parts}), remainder assigned in order`,
     apply: (total, parts) => Math.floor(total / parts) + (index < total % parts ? 1 : 0)
   };
 }

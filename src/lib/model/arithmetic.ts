@@ -49,7 +49,7 @@ const functions: Readonly<Record<string, Operator>> = {
 
 const endings: Readonly<Record<string, Operator>> = {
   "to the cent": toCents,
-  "or 0 where there is none": (a) => (Number.isFinite(a) ? a : 0)
+  "or 0 if the total is 0": (a) => (Number.isFinite(a) ? a : 0)
 };
 
 /** Most steps are one of three, which take half the time without a call. */
@@ -154,8 +154,8 @@ export function readFormula(text: string, terms: number) {
     steps.push({operator, a, b, c, to: places.length});
     return places.push(0) - 1;
   };
-  const refuse = (what = "its end"): never => {
-    throw new Error(`${JSON.stringify(text)} is no formula: ${JSON.stringify(what)}`);
+  const refuse = (what = "end of input"): never => {
+    throw new Error(`${JSON.stringify(text)} is not a valid formula: unexpected ${JSON.stringify(what)}`);
   };
   const expect = (sign: string) => (tokens[next] === sign ? next++ : refuse(tokens[next]));
 

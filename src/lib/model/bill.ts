@@ -52,10 +52,10 @@ export function sizedRow(row: BillRow, sizes: Sizing, count: Range<Value>): Size
 
 export function totalled(row: Omit<SizedRow, keyof Sizing | "total">, sizes: Sizing, count: Range<Value>): SizedRow {
   const total = (what: string, unit: string, size: Range<Value>) =>
-    figure(`${row.component}: ${what} in total`, unit, product, count, size);
+    figure(`${row.component}: total ${what}`, unit, product, count, size);
   const {role, component, hostsEtcd, storageClass, basis, source} = row;
   const vcpu = total("vCPU", "vCPU", sizes.vcpu);
-  const [memoryGiB, storageGB] = [total("memory", "GiB", sizes.memoryGiB), total("storage", "GB", sizes.storageGB)];
+  const [memoryGiB, storageGB] = [total("memory", "GiB", sizes.memoryGiB), total("disk", "GB", sizes.storageGB)];
   return {role, component, hostsEtcd, ...sizes, total: {vcpu, memoryGiB, storageGB}, storageClass, basis, source};
 }
 

@@ -21,7 +21,7 @@ const indexOf = once((rows: readonly {readonly id: string}[]) => new Map(rows.ma
 
 export function rowById<R extends {readonly id: string}>(rows: readonly R[], id: string, file: string): R {
   const row = indexOf(rows).get(id) as R | undefined;
-  if (!row) throw new Error(`${file}: ${id} is missing`);
+  if (!row) throw new Error(`${file}: row ${id} is missing`);
   return row;
 }
 

@@ -29,7 +29,7 @@ export const sum: Rule = {
   }
 };
 
-export const product = formula("{count} × {unit}");
+export const product = formula("{count} × {amount per unit}");
 
 export const sumOfProducts = formulaOf((...terms) => inGroups(2, terms, (a, b) => `${a} × ${b}`).join(" + "));
 
@@ -38,9 +38,9 @@ export const thousandthsOfProducts = formulaOf((...terms) => `(${sumOfProducts.w
 
 export const productOf = formulaOf((...terms) => terms.join(" × "));
 
-export const differenceOf = formula("max(0, {whole} − {part})");
+export const differenceOf = formula("max(0, {total} − {part})");
 
-export const difference = formula("{whole} − {part}");
+export const difference = formula("{total} − {part}");
 
 /** Any load above nothing takes one, however small. */
 export const ceilingOfRatio: Rule = {
@@ -62,7 +62,7 @@ export const sumOfCents: Rule = {
   apply: (...terms) => terms.reduce((total, term) => total + Math.round(term * 100), 0) / 100
 };
 
-export const fractionOf = formula("{part} / {whole}, or 0 where there is none");
+export const fractionOf = formula("{part} / {total}, or 0 if the total is 0");
 
 export function sumValues<T extends Term>(label: string, unit: string, values: readonly T[]): Result<T[]>;
 export function sumValues(label: string, unit: string, values: readonly Term[]): Term {
@@ -85,4 +85,4 @@ export function sumOver<Item extends Placed, T extends Term>(
   >;
 }
 
-export const percentOf = formula("{share in %} % × {whole}");
+export const percentOf = formula("{share}% × {total}");

@@ -24,17 +24,17 @@ export function creationOf(part: Part, context: Context) {
   const constant = (id: string) => rolloutConstant(id, catalog);
   const deployments = deploymentsOf(groupsOf(part, context));
   // what the busiest client asks of the API server; the first machine is counted with its cluster
-  const calls = figure("API calls of the busiest controller", "calls")`
-    {clusters}${part.clusters} × {calls each}${constant("calls-per-cluster")}
-    + ({machines}${part.machines} − {clusters}) × {calls each further one}${constant("calls-per-machine")}
-    + {MachineDeployments}${deployments} × {calls for each}${constant("calls-per-machine-deployment")}`;
+  const calls = figure("API calls by the busiest controller", "calls")`
+    {clusters}${part.clusters} × {calls per cluster}${constant("calls-per-cluster")}
+    + ({machines}${part.machines} − {clusters}) × {calls per additional machine}${constant("calls-per-machine")}
+    + {MachineDeployments}${deployments} × {calls per MachineDeployment}${constant("calls-per-machine-deployment")}`;
   const rows = ratesOf(scenario, catalog);
   const fixed = rows.filter((row) => !row.flag && row.value !== null);
   const limit = (id: "default" | "tuned", rates: readonly Value[]) => {
     const [only] = rates;
-    const slowest = () => figure(`Calls a second of the slowest client, ${id}`, "calls/s", smallest, ...rates);
+    const slowest = () => figure(`Lowest client QPS limit (${id})`, "calls/s", smallest, ...rates);
     const qps = rates.length === 1 && only !== undefined ? only : slowest();
-    const minutes = figure(`Time at the ${id} rate`, "min", minutesAtRate, calls, qps);
+    const minutes = figure(`Creation time at the ${id} QPS limit`, "min", minutesAtRate, calls, qps);
     const components = fixed.map(({component}) => component); // no flag sets their rate at this version
     return {id, qps, minutes, fixed: components};
   };
@@ -57,10 +57,14 @@ function ratesOf(scenario: Scenario, catalog: Catalog): CapiDefault[] {
 const programs = Object.entries({api: "API server", etcd: "etcd", ...managerNames});
 
 /** Many workers that one MachineDeployment creates at once cost more than in proportion. */
-export const crowdedWorkers = formula("{clusters} × max(0, {workers} − {without crowding} × max(1, {deployments}))");
+export const crowdedWorkers = formula(
+  "{clusters} × max(0, {workers} − {contention threshold} × max(1, {MachineDeployments}))"
+);
 
 /** Most machines wait for the first one of their control plane. */
-export const timeByCpu = formula("min(1, {control-plane machines}) × {minutes of one} + {CPU seconds} / ({vCPU} × 60)");
+export const timeByCpu = formula(
+  "min(1, {control plane machines}) × {minutes per machine} + {CPU seconds} / ({vCPU} × 60)"
+);
 
 /**
  * CPU seconds for each cluster and machine created, on one control-plane node: there it was measured, and a manager keeps one
@@ -68,21 +72,21 @@ export const timeByCpu = formula("min(1, {control-plane machines}) × {minutes o
  */
 export function creationCpuOf(part: Part, bill: readonly BillLineValues[], context: Context) {
   const taken = programs.map(([id, name]) =>
-    toCreate({label: `CPU of the ${name} to create the machines`, unit: "s"}, `${id}-seconds`, part, context)
+    toCreate({label: `${name} CPU time to create all machines`, unit: "s"}, `${id}-seconds`, part, context)
   );
   const {constant} = context;
-  const label = "Workers in crowded MachineDeployments";
+  const label = "Workers above the MachineDeployment contention threshold";
   const crowded = sumOver(label, "machines", groupsOf(part, context), ({clusters, workers, machineDeployments}) =>
     figure(label, "machines", crowdedWorkers, clusters, workers, constant("uncrowded").likely, machineDeployments)
   );
-  const more = figure("CPU that crowded workers take beyond others", "s")`
+  const more = figure("Extra CPU time due to contention", "s")`
     (${constant("api-seconds-per-crowded")} + ${constant("core-seconds-per-crowded")}) × ${crowded}`;
-  const seconds = figure("CPU to create the machines", "s", sum, ...taken, more);
+  const seconds = figure("CPU time to create all machines", "s", sum, ...taken, more);
   const node = bill.find(({managementCluster, role}) => managementCluster === part.id && role === "control-plane");
   if (!node) throw new Error(`${part.id} has no control plane`);
   const vcpu = node.vcpu.plan; // of one control-plane node
   const first = [loadOf(part, context).controlPlaneMachines, nodeMinutes(context)];
-  const minutes = figure("Time for the CPU to create the machines", "min", timeByCpu, ...first, seconds, vcpu);
+  const minutes = figure("CPU-bound creation time", "min", timeByCpu, ...first, seconds, vcpu);
   return {seconds, vcpu, minutes};
 }
 
@@ -99,13 +103,13 @@ export function creationTimeOf(waits: readonly Wait[]) {
   const minutes = waits.map((wait) => wait.minutes);
   const slowest = choose((...all) => waits[all.indexOf(Math.max(...all))]?.id, ...minutes);
   if (!slowest) throw new Error("nothing to wait for");
-  return {waits, minutes: figure("Time to create the clusters", "min", largest, ...minutes), slowest};
+  return {waits, minutes: figure("Time to create all clusters", "min", largest, ...minutes), slowest};
 }
 
 function nodeMinutes(context: Context): Estimate<Value> {
-  return figure("Time until a machine is a node", "min")`
-    max({time to become a node}${rolloutConstant("node-add", context.catalog)},
-    {seconds to create}${paceOf(context).seconds} / 60)`;
+  return figure("Time for a machine to join as a node", "min")`
+    max({minutes to join}${rolloutConstant("node-add", context.catalog)},
+    {seconds to provision}${paceOf(context).seconds} / 60)`;
 }
 
 /**
@@ -116,13 +120,13 @@ export function newClusterMinutes(part: Part, context: Context): Estimate<Value>
   const each = nodeMinutes(context);
   const clusters = groupsOf(part, context).map(({id, controlPlaneMachines, workers}) => {
     // those of the control plane come one by one, and workers beside them as soon as the first one is there
-    const inTurn = figure("Machines created in turn", "machines")`
-      max(ceil({control-plane machines}${controlPlaneMachines}),
-      min(1, ceil({control-plane machines})) + min(1, ceil({workers}${workers})))`;
-    return {id, minutes: figure("Time for a new cluster", "min", product, inTurn, each)};
+    const inTurn = figure("Machines created sequentially", "machines")`
+      max(ceil({control plane machines}${controlPlaneMachines}),
+      min(1, ceil({control plane machines})) + min(1, ceil({workers}${workers})))`;
+    return {id, minutes: figure("Creation time per cluster", "min", product, inTurn, each)};
   });
   const minutes = clusters.map((one) => placedAt(one.id, one.minutes));
-  return figure("Time for the slowest new cluster", "min", largest, ...minutes);
+  return figure("Creation time for the slowest cluster", "min", largest, ...minutes);
 }
 
 /** Minutes until their operator has made all hosted control planes; undefined where it makes all side by side. */
@@ -131,7 +135,10 @@ export function controlPlaneMinutes(part: Part, context: Context): Value | undef
   const [id, clusters] = [`${scenario.hostedControlPlanes}-seconds-per-cluster`, hostedClusters(part, context)];
   if (clusters === null || !catalog.rolloutConstants.some((row) => row.id === id)) return undefined;
   const each = rolloutConstant(id, catalog).likely;
-  return figure("Time to make the control planes", "min")`{count}${clusters} × {seconds each}${each} / 60`;
+  return figure(
+    "Time to create all hosted control planes",
+    "min"
+  )`{control planes}${clusters} × {seconds per control plane}${each} / 60`;
 }
 
 /** Time to create every machine of a management cluster. Source: S001, IP pools of the checklist. */
@@ -148,20 +155,20 @@ export function provisioningOf({machines}: Part, context: Context) {
 export function paceOfAll(scenario: Scenario, makers: number, catalog: Catalog): CreationPace {
   const {seconds, atOnce} = paceOf({scenario, catalog});
   if (makers === 1) return {seconds, atOnce};
-  const count = fromScenario("layout", "Management clusters that create them", "clusters", makers);
-  const together = `Machines that ${makers} management clusters create at once`;
+  const count = fromScenario("layout", "Management clusters provisioning in parallel", "clusters", makers);
+  const together = `Provisioning concurrency across ${makers} management clusters`;
   return {seconds, atOnce: figure(together, "machines", product, count, atOnce)};
 }
 
 /** Machines each take their time, some of them at once. Source: facts of S001's Prism Central table. */
-export const hoursToCreate = formula("{machines} × {seconds each} / ({at once} × 3,600)");
+export const hoursToCreate = formula("{machines} × {seconds per machine} / ({concurrency} × 3,600)");
 
 export function rateOf(machines: Value, seconds: Value, atOnce: Value) {
   return {
     seconds,
     atOnce,
-    perMinute: figure("Machines created a minute", "machines/min")`
-      60 × {at once}${atOnce} / {seconds each}${seconds}`,
-    hours: figure("Time to create the machines", "h", hoursToCreate, machines, seconds, atOnce)
+    perMinute: figure("Provisioning rate", "machines/min")`
+      60 × {concurrency}${atOnce} / {seconds per machine}${seconds}`,
+    hours: figure("Time to provision all machines", "h", hoursToCreate, machines, seconds, atOnce)
   };
 }

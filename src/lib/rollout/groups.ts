@@ -7,7 +7,7 @@ import {figure, fromScenario, numberOf, type Value} from "../model/value.js";
 import type {ClusterClass} from "../scenario/field-kinds.js";
 import type {ClusterLoad, Context, Part} from "../sizing/context.js";
 
-export const proportion = formula("{count} × {of} / {for}");
+export const proportion = formula("{clusters} × {profile clusters} / {fleet clusters}");
 
 export type UpgradeGroup = Omit<ClusterLoad, "region" | "machines" | "pools">;
 
@@ -20,15 +20,18 @@ export function groupsOf(part: Part, context: Context): UpgradeGroup[] {
 function wholeGroup(part: Part, {scenario}: Context): UpgradeGroup {
   const input = (key: "controlPlaneMachines" | "machineDeployments", label: string, unit: string) =>
     fromScenario(key, label, unit, scenario[key]);
-  const machines = figure("Machines of a cluster, on average", "machines")`
-    {total}${part.machines} / {parts}${part.clusters}`;
-  const wanted = input("controlPlaneMachines", "Control-plane machines per cluster", "machines");
-  const controlPlaneMachines = figure("Control-plane machines of a cluster", "machines")`min(${wanted}, ${machines})`;
+  const machines = figure("Average machines per cluster", "machines")`
+    {machines}${part.machines} / {clusters}${part.clusters}`;
+  const wanted = input("controlPlaneMachines", "Control plane machines per cluster", "machines");
+  const controlPlaneMachines = figure(
+    "Control plane machines per cluster, capped at cluster size",
+    "machines"
+  )`min(${wanted}, ${machines})`;
   return {
     id: "all",
     clusters: part.clusters,
     controlPlaneMachines,
-    workers: figure("Workers of a cluster, on average", "machines", difference, machines, controlPlaneMachines),
+    workers: figure("Average workers per cluster", "machines", difference, machines, controlPlaneMachines),
     machineDeployments: input("machineDeployments", "MachineDeployments per cluster", "MachineDeployments")
   };
 }
@@ -36,7 +39,7 @@ function wholeGroup(part: Part, {scenario}: Context): UpgradeGroup {
 /** Classes are spread over management clusters as the clusters are. */
 function groupOfClass(each: ClusterClass, part: Part, {scenario}: Context): UpgradeGroup {
   const input = (label: string, unit: string, number: number) =>
-    fromScenario("classes", `${label} of class ${each.name}`, unit, number);
+    fromScenario("classes", `${label} in profile ${each.name}`, unit, number);
   const clusters = input("Clusters", "clusters", each.clusters);
   const all = fromScenario("clusters", "Workload clusters", "clusters", scenario.clusters);
   const isWhole = numberOf(part.clusters) === scenario.clusters;
@@ -44,8 +47,15 @@ function groupOfClass(each: ClusterClass, part: Part, {scenario}: Context): Upgr
     id: each.name,
     clusters: isWhole
       ? clusters
-      : figure(`Clusters of class ${each.name} here`, "clusters", proportion, part.clusters, clusters, all),
-    controlPlaneMachines: input("Control-plane machines", "machines", each.controlPlaneMachines),
+      : figure(
+          `Clusters in profile ${each.name} on this management cluster`,
+          "clusters",
+          proportion,
+          part.clusters,
+          clusters,
+          all
+        ),
+    controlPlaneMachines: input("Control plane machines", "machines", each.controlPlaneMachines),
     workers: input("Workers", "machines", each.workers),
     machineDeployments: input("MachineDeployments", "MachineDeployments", each.machineDeployments)
   };

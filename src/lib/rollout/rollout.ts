@@ -54,7 +54,7 @@ export function rolloutWith(plan: RolledOut, catalog: Catalog) {
     {id: "clients", minutes: creation.limits[0].minutes.likely},
     {id: "cpu", minutes: cpu.minutes.likely},
     {id: "controllers", minutes: curve.minutes},
-    {id: "provider", minutes: figure("Time of the provider", "min")`{hours}${provisioning.hours} × 60`},
+    {id: "provider", minutes: figure("Provisioning time", "min")`{hours}${provisioning.hours} × 60`},
     {id: "cluster", minutes: newCluster.likely},
     ...(controlPlanes === undefined ? [] : [{id: "control-planes", minutes: controlPlanes} as const])
   ] as const;
@@ -80,10 +80,15 @@ export function rolloutWith(plan: RolledOut, catalog: Catalog) {
 function managedNodes({classes, machines, clusters}: Scenario): Value {
   const workers = classes.filter(isManaged).map((each) => each.workers);
   return classes.length
-    ? fromScenario("classes", "Workers of the largest managed class", "nodes", Math.max(0, ...workers))
-    : figure("Nodes of a workload cluster", "nodes")`
-      {total}${fromScenario("machines", "Machines", "machines", machines)}
-      / {parts}${fromScenario("clusters", "Workload clusters", "clusters", clusters)}`;
+    ? fromScenario(
+        "classes",
+        "Workers in the largest profile with a managed control plane",
+        "nodes",
+        Math.max(0, ...workers)
+      )
+    : figure("Nodes per workload cluster", "nodes")`
+      {machines}${fromScenario("machines", "Machines", "machines", machines)}
+      / {clusters}${fromScenario("clusters", "Workload clusters", "clusters", clusters)}`;
 }
 
 /** The pace that a plan assumes; "" where it is set, and where the guide has it. */

@@ -15,7 +15,7 @@ const FILE = "rollout/batches.csv";
 export function batchPlanOf(part: Part, curve: ScaleOut, context: Context) {
   const {catalog} = context;
   const phases: BatchPhase[] = [];
-  let start = fromScenario("clusters", "No clusters at the start", "clusters", 0);
+  let start = fromScenario("clusters", "Initial clusters", "clusters", 0);
   for (const row of catalog.rolloutBatches) {
     const phase = phaseFrom(row, start, part, curve, context);
     phases.push(phase);
@@ -24,7 +24,7 @@ export function batchPlanOf(part: Part, curve: ScaleOut, context: Context) {
   return {
     phases,
     batches: sumOver("Batches", "batches", phases, ({batches}) => batches),
-    hours: sumOver("Time for all batches", "h", phases, ({hours}) => hours),
+    hours: sumOver("Total time for all batches", "h", phases, ({hours}) => hours),
     /** Whether a part of it lies beyond what Metal3 measured. */
     extrapolated: curve.extrapolated
   };
@@ -37,31 +37,31 @@ export function batchPlanOf(part: Part, curve: ScaleOut, context: Context) {
 function phaseFrom(row: BatchRow, from: Value, part: Part, {a, b}: ScaleOut, context: Context) {
   const {seconds, atOnce} = paceOf(context);
   const cell = (column: "clustersTo" | "size" | "pauseSeconds") => fromTable(FILE, row, column);
-  const reached = figure(`Clusters after the ${row.label.toLowerCase()}`, "clusters");
+  const reached = figure(`Clusters at the end of the phase (batches of ${row.size})`, "clusters");
   const clusters =
     row.clustersTo === null
       ? part.clusters
-      : reached`min({clusters}${part.clusters}, {end of the phase}${cell("clustersTo")})`;
+      : reached`min({clusters}${part.clusters}, {phase limit}${cell("clustersTo")})`;
   const [size, pauseSeconds] = [cell("size"), cell("pauseSeconds")];
   const batches = figure("Batches", "batches")`
-    ceil(({clusters at its end}${clusters} − {at its start}${from}) / {size}${size})`;
-  const controllerMinutes = figure("Time of the controllers", "min", curveBetween, a, b, clusters, from);
-  const providerMinutes = figure("Time of the provider", "min")`
-    ({clusters at its end}${clusters} − {at its start}${from}) × {machines}${part.machines} / {clusters}${part.clusters}
-    × {seconds each}${seconds.likely} / ({at once}${atOnce} × 60)`;
-  const hours = figure("Time with pauses", "h")`
-    (max({controllers' minutes}${controllerMinutes}, {provider's minutes}${providerMinutes})
-    + {batches}${batches} × {pause in s}${pauseSeconds} / 60) / 60`;
+    ceil(({final clusters}${clusters} − {initial clusters}${from}) / {batch size}${size})`;
+  const controllerMinutes = figure("Controller time", "min", curveBetween, a, b, clusters, from);
+  const providerMinutes = figure("Provisioning time", "min")`
+    ({final clusters}${clusters} − {initial clusters}${from}) × {machines}${part.machines} / {clusters}${part.clusters}
+    × {seconds per machine}${seconds.likely} / ({concurrency}${atOnce} × 60)`;
+  const hours = figure("Phase duration, including pauses", "h")`
+    (max({controller minutes}${controllerMinutes}, {provisioning minutes}${providerMinutes})
+    + {batches}${batches} × {pause in seconds}${pauseSeconds} / 60) / 60`;
   return {id: row.id, size, pauseSeconds, clusters, batches, controllerMinutes, providerMinutes, hours};
 }
 
 /** Minutes of the curve a n + b n² between two numbers of clusters. */
 const curveBetween = formula(
-  "{a} × ({clusters at its end} − {at its start}) + {b} × ({clusters at its end}² − {at its start}²)",
+  "{a} × ({final clusters} − {initial clusters}) + {b} × ({final clusters}² − {initial clusters}²)",
   "a",
   "b",
-  "clusters at its end",
-  "at its start"
+  "final clusters",
+  "initial clusters"
 );
 
 export const SCALE_OUT = "measurements/metal3-scale-out.csv";
@@ -81,11 +81,11 @@ export function scaleOut(clusters: Value, catalog: Catalog) {
   const each = steps.map((row) => fromTable(SCALE_OUT, row, "minutes"));
   const points = steps.flatMap((row, index) => [
     fromTable(SCALE_OUT, row, "to"),
-    sumValues(`Minutes until ${row.to} clusters`, "min", each.slice(0, index + 1))
+    sumValues(`Time to reach ${row.to} clusters`, "min", each.slice(0, index + 1))
   ]);
-  const a = figure("Minutes for each cluster", "min", linearPart, ...points);
-  const b = figure("Minutes for each pair of clusters", "min", quadraticPart, ...points);
-  const minutes = figure("Minutes by the curve of Metal3 with raised limits", "min")`
+  const a = figure("Linear coefficient a (minutes per cluster)", "min", linearPart, ...points);
+  const b = figure("Quadratic coefficient b (minutes per cluster²)", "min", quadraticPart, ...points);
+  const minutes = figure("Creation time fitted to Metal3's benchmark with raised rate limits", "min")`
     {a}${a} × {clusters}${clusters} + {b}${b} × {clusters}²`;
   const measuredTo = Math.max(...steps.map(({to}) => to));
   return {a, b, minutes, measuredTo, extrapolated: numberOf(clusters) > measuredTo};
@@ -113,7 +113,7 @@ const partOfCurve = (part: "a" | "b"): Rule => ({
   names: [],
   write: (...terms) => {
     const points = inGroups(2, terms, (clusters, minutes) => `(${clusters}, ${minutes})`);
-    return `${part} of the least-squares curve a n + b n² of ${points.length} points (clusters, minutes): ${points.join(" ")}`;
+    return `coefficient ${part} of the least-squares fit of a × n + b × n² to ${points.length} points (clusters, minutes): ${points.join(" ")}`;
   },
   apply: (...terms) =>
     closestCurve(terms.flatMap((n, index): Point[] => (index % 2 ? [] : [[n, terms[index + 1] ?? 0]])))[part]

@@ -19,9 +19,9 @@ export function upgradeOf(part: Part, context: Context) {
   const {machines} = part;
   const windowHours = fromScenario("upgradeWindowHours", "Upgrade window", "h", scenario.upgradeWindowHours);
   const constant = (id: string) => rolloutConstant(id, catalog);
-  const minutesPerMachine = figure("Time to replace a machine", "min")`
-    max({time to become a node}${constant("node-add")}, {seconds to create}${seconds} / 60)
-    + {time to drain}${constant("node-drain")}`;
+  const minutesPerMachine = figure("Replacement time per machine", "min")`
+    max({minutes to join}${constant("node-add")}, {seconds to provision}${seconds} / 60)
+    + {minutes to drain}${constant("node-drain")}`;
   const groups = groupsOf(part, context).map((group) =>
     upgradeGroup(group, minutesPerMachine, windowHours, constant("surge").likely)
   );
@@ -30,22 +30,23 @@ export function upgradeOf(part: Part, context: Context) {
     if (only && !others.length) return of(only);
     return figure(label, unit, rule, ...groups.map((group) => placedAt(group.id, of(group))));
   };
-  const clusterHours = over("Time for the slowest cluster", "h", largest, ({hours}) => hours);
+  const clusterHours = over("Upgrade time for the slowest cluster", "h", largest, ({hours}) => hours);
   const surgeMachines = over("Surge machines", "machines", sum, ({surge}) => surge);
-  const providerHours = figure("Time to create the machines", "h", hoursToCreate, machines, seconds, atOnce);
-  const shortestHours = figure("Shortest window", "h")`max(${clusterHours}, ${providerHours})`;
+  const providerHours = figure("Time to provision all machines", "h", hoursToCreate, machines, seconds, atOnce);
+  const shortestHours = figure("Shortest possible upgrade window", "h")`max(${clusterHours}, ${providerHours})`;
   return {
     windowHours,
     minutesPerMachine,
     clusterHours,
-    clustersAtOnce: over("Clusters upgraded at once", "clusters", sum, (group) => group.atOnce),
+    clustersAtOnce: over("Concurrent cluster upgrades", "clusters", sum, (group) => group.atOnce),
     surgeMachines,
     /** Where all clusters are upgraded at once, as new versions of the managers have had them do. */
-    surgeOfAll: over("Surge machines of all clusters at once", "machines", sum, ({surgeOfAll}) => surgeOfAll),
+    surgeOfAll: over("Surge machines if all clusters upgrade at once", "machines", sum, ({surgeOfAll}) => surgeOfAll),
     /** However many clusters run at once. */
     providerHours: providerHours.likely,
-    providerAtOnce: figure("Machines created at once that the window needs", "machines")`
-      ceil({machines}${machines} × {seconds each}${seconds.likely} / ({window in h}${windowHours} × 3,600))`,
+    providerAtOnce: figure("Provisioning concurrency required for the upgrade window", "machines")`
+      ceil({machines}${machines} × {seconds per machine}${seconds.likely}
+      / ({upgrade window in hours}${windowHours} × 3,600))`,
     /** No cluster, and not the provider, takes longer. */
     shortestHours,
     holds: eachLevel((level) => numberOf(shortestHours[level]) <= scenario.upgradeWindowHours)
@@ -56,9 +57,9 @@ export function upgradeOfFleet(upgrades: readonly (Upgrade & {readonly id: strin
   const over = (key: "clustersAtOnce" | "surgeMachines" | "surgeOfAll", label: string, unit = "machines") =>
     sumOver(label, unit, upgrades, (one) => one[key]);
   return {
-    clustersAtOnce: over("clustersAtOnce", "Clusters upgraded at once in the fleet", "clusters"),
-    surgeMachines: over("surgeMachines", "Surge machines in the fleet"),
-    surgeOfAll: over("surgeOfAll", "Surge machines of all clusters of the fleet")
+    clustersAtOnce: over("clustersAtOnce", "Concurrent cluster upgrades (fleet)", "clusters"),
+    surgeMachines: over("surgeMachines", "Surge machines (fleet)"),
+    surgeOfAll: over("surgeOfAll", "Surge machines if the whole fleet upgrades at once")
   };
 }
 
@@ -75,24 +76,26 @@ function upgradeGroup(
   surge: Value
 ) {
   // its control plane, then its MachineDeployments side by side
-  const inTurn = figure("Machines replaced in turn", "machines")`
-    ceil({control-plane machines}${controlPlaneMachines})
+  const inTurn = figure("Machines replaced sequentially", "machines")`
+    ceil({control plane machines}${controlPlaneMachines})
     + ceil({workers}${workers} / max(1, {MachineDeployments}${machineDeployments}))`;
-  const minutes = figure("Time for a cluster", "min", product, inTurn, minutesPerMachine);
+  const minutes = figure("Upgrade time per cluster", "min", product, inTurn, minutesPerMachine);
   // once even where it does not fit
-  const rounds = figure("Clusters one after the other", "clusters")`
-    max(1, floor({window in h}${windowHours} × 60 / {minutes}${minutes}))`;
-  const atOnce = figure("Clusters upgraded at once", "clusters", ceilingOfRatio, clusters, rounds);
+  const rounds = figure("Sequential cluster upgrades per window", "clusters")`
+    max(1, floor({upgrade window in hours}${windowHours} × 60 / {minutes per cluster}${minutes}))`;
+  const atOnce = figure("Concurrent cluster upgrades", "clusters", ceilingOfRatio, clusters, rounds);
   // one for its control plane and one for each MachineDeployment, where it has any
-  const surgeEach = figure("Surge machines of a cluster", "machines")`
-    {surge each}${surge} × (({control-plane machines}${controlPlaneMachines} > 0)
+  const surgeEach = figure("Surge machines per cluster", "machines")`
+    {max. surge}${surge} × (({control plane machines}${controlPlaneMachines} > 0)
     + ({workers}${workers} > 0) × max(1, {MachineDeployments}${machineDeployments}))`;
   return {
     id,
-    hours: figure("Time for a cluster", "h")`{minutes}${minutes} / 60`,
+    hours: figure("Upgrade time per cluster", "h")`{minutes}${minutes} / 60`,
     atOnce,
     surge: figure("Surge machines", "machines", product, atOnce, surgeEach),
-    surgeOfAll: estimateOf(figure("Surge machines of all clusters at once", "machines", product, clusters, surgeEach))
+    surgeOfAll: estimateOf(
+      figure("Surge machines if all clusters upgrade at once", "machines", product, clusters, surgeEach)
+    )
   };
 }
 

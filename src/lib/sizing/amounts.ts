@@ -9,7 +9,7 @@ export interface Amount<Each = Value> {
 export type AmountKey = keyof Amount;
 
 export const amountUnits = {vcpu: "cores", memoryGiB: "GiB"} as const satisfies Record<AmountKey, string>;
-export const amountWords = {vcpu: "CPU", memoryGiB: "Memory"} as const satisfies Record<AmountKey, string>;
+export const amountWords = {vcpu: "CPU", memoryGiB: "memory"} as const satisfies Record<AmountKey, string>;
 
 export function amountOf<Each>(of: (key: AmountKey) => Each): Amount<Each> {
   return {vcpu: of("vcpu"), memoryGiB: of("memoryGiB")};
@@ -17,13 +17,13 @@ export function amountOf<Each>(of: (key: AmountKey) => Each): Amount<Each> {
 
 /** A figure of CPU and one of memory, each by the formula that is written behind `of`. */
 export function eachAmount<Each>(what: string, make: (of: InTemplate, key: AmountKey) => Each): Amount<Each> {
-  return amountOf((key) => make(figure(`${amountWords[key]} ${what}`, amountUnits[key]), key));
+  return amountOf((key) => make(figure(`${what}: ${amountWords[key]}`, amountUnits[key]), key));
 }
 
 /** The same by a rule, from amounts and from terms that hold for both. */
 export function amountBy<Each extends Term>(what: string, rule: Rule, ...terms: (Amount<Each> | Each)[]) {
   return amountOf((key) => {
     const own = terms.map((term) => (typeof term === "object" && "vcpu" in term ? term[key] : term)) as Each[];
-    return figure(`${amountWords[key]} ${what}`, amountUnits[key], rule, ...own);
+    return figure(`${what}: ${amountWords[key]}`, amountUnits[key], rule, ...own);
   });
 }

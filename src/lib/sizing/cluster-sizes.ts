@@ -70,7 +70,7 @@ function sizePart(
   const site = () => ({...setting, demand: demand(), rows: rows(), fleetTier, context});
   const mendable = lazy(() => mendableUses(site()));
   const uses = lazy(() => usesOf(site(), mendable()));
-  const ofMeasured = "Workload clusters, of as many as anyone measured in one hub";
+  const ofMeasured = "Workload clusters relative to the largest benchmarked hub";
   const grown = figure(ofMeasured, "ratio", share, part.clusters, context.rule("hub-clusters"));
   return {part, context, table, demand, asked, rows, rowsWithDisks, targets, uses, mendable, grown};
 }
@@ -114,7 +114,7 @@ export function sizeParts(
 /** The first of some parts of the same size, in whose place the others are sized as well. */
 function forAll([first, ...others]: readonly [Part, ...Part[]]): Part {
   if (!others.length) return first;
-  const place = `as for ${others.length} more of this size`;
+  const place = `one of ${others.length + 1} identical management clusters`;
   return {...first, clusters: placedAt(place, first.clusters), machines: placedAt(place, first.machines)};
 }
 
@@ -144,7 +144,7 @@ export const standardOf = once(
     const setting = {layout: "multi", shards: fromScenario("layout", "Not sharded", "shards", 1)} as const;
     const size = (load: PartLoad) => sizePart({id: "standard", region: "", ...load}, setting, context);
     const machines = context.limit("objects-per-type"); // each is an object, so that about as many fit
-    const clusters = figure("Workload clusters of as many machines", "clusters")`
+    const clusters = figure("Workload clusters at the object limit", "clusters")`
       {machines}${machines} / {machines per cluster}${context.rule("standard-density")}`;
     // the first step is exact where use grows in proportion, the second makes up for what an empty one uses already
     return filled(filled(size({clusters, machines}), size), size);
@@ -160,8 +160,11 @@ const loads = [(demand: DemandValues) => apiMemoryOf(demand), ({apiServerCores}:
 function filled(one: SizedPart, size: (load: PartLoad) => SizedPart): SizedPart {
   const {filled: used} = fullestOf(one.mendable(), ({filled}) => filled);
   if (always((share) => Math.abs(share - 1) < 1e-9, used)) return one;
-  const full = (label: string, unit: string, load: Value) => figure(`${label} of a full management cluster`, unit)`
-    {load}${load} / {of what may be used}${used}`;
+  const full = (label: string, unit: string, load: Value) => figure(
+    `${label} per management cluster at capacity`,
+    unit
+  )`
+    {load}${load} / {share of usable capacity}${used}`;
   return size({
     clusters: full("Workload clusters", "clusters", one.part.clusters),
     machines: full("Machines", "machines", one.part.machines)
@@ -171,7 +174,9 @@ function filled(one: SizedPart, size: (load: PartLoad) => SizedPart): SizedPart 
 /** How much of the standard management cluster's nodes one would use; above 1 it is larger. */
 function shareOfStandard(own: DemandValues, standard: DemandValues): Value {
   const likely = loads.map((load) => [load(own).likely, load(standard).likely]);
-  const shares = likely.map((both) => figure("Share of a standard management cluster", "ratio", share, ...both));
+  const shares = likely.map((both) =>
+    figure("Load relative to a standard management cluster", "ratio", share, ...both)
+  );
   return fullestOf(shares, (one) => one);
 }
 

@@ -91,10 +91,17 @@ const usualSizes = {
   controlPlaneGiB: "workload-control-plane-memory"
 } as const;
 
+const machineSizeLabels = {
+  workerVcpu: "vCPU per worker",
+  workerGiB: "Memory per worker (GiB)",
+  controlPlaneVcpu: "vCPU per control plane machine",
+  controlPlaneGiB: "Memory per control plane machine (GiB)"
+} as const;
+
 /** What a machine of a workload cluster has: as entered, or a usual size. */
 export function machineSize(key: "workerVcpu" | keyof typeof usualSizes, context: Context): Value {
   const own = context.scenario.machineSizes[key];
-  if (own !== undefined) return fromScenario("machineSizes", `Your machines: ${key}`, "", own);
+  if (own !== undefined) return fromScenario("machineSizes", machineSizeLabels[key], "", own);
   return key === "workerVcpu" ? context.constant("vcpu-per-worker").likely : context.rule(usualSizes[key]);
 }
 
@@ -131,12 +138,12 @@ export function loadOf(part: Part, context: Context): ClusterLoad {
  */
 function alike({clusters, machines}: Part, {input}: Context) {
   return {
-    controlPlaneMachines: figure("Control-plane machines", "machines")`
-      min({machines}${machines}, {control-plane machines per cluster}${input("controlPlaneMachines")}
+    controlPlaneMachines: figure("Control plane machines", "machines")`
+      min({machines}${machines}, {control plane machines per cluster}${input("controlPlaneMachines")}
       × {clusters}${clusters})`,
     machineDeployments: figure("MachineDeployments", "MachineDeployments")`
       min({MachineDeployments per cluster}${input("machineDeployments")} × {clusters}${clusters},
-      max(0, {machines}${machines} − min(1, {control-plane machines per cluster}${input("controlPlaneMachines")})
+      max(0, {machines}${machines} − min(1, {control plane machines per cluster}${input("controlPlaneMachines")})
       × {clusters}))`
   };
 }
@@ -144,17 +151,17 @@ function alike({clusters, machines}: Part, {input}: Context) {
 function shareOfClasses({clusters, machines}: Part, {scenario: {classes}}: Context) {
   const sums = sumOfClasses(classes);
   const total = (what: string, unit: string, number: number) =>
-    fromScenario("classes", `${what} of all classes`, unit, number);
+    fromScenario("classes", `${what} in all cluster profiles`, unit, number);
   const each = (of: (row: ClusterClass) => number) => classes.reduce((sum, row) => sum + row.clusters * of(row), 0);
   const controlPlane = each((row) => row.controlPlaneMachines);
   const deployments = each(({machineDeployments, workers}) => Math.min(machineDeployments, workers));
   return {
-    controlPlaneMachines: figure("Control-plane machines", "machines")`
-      {part}${machines} / {whole}${total("Machines", "machines", sums.machines)}
-      × {whole of that}${total("Control-plane machines", "machines", controlPlane)}`,
+    controlPlaneMachines: figure("Control plane machines", "machines")`
+      {machines}${machines} / {fleet machines}${total("Machines", "machines", sums.machines)}
+      × {fleet control plane machines}${total("Control plane machines", "machines", controlPlane)}`,
     machineDeployments: figure("MachineDeployments", "MachineDeployments")`
-      {part}${clusters} / {whole}${total("Clusters", "clusters", sums.clusters)}
-      × {whole of that}${total("MachineDeployments", "MachineDeployments", deployments)}`
+      {clusters}${clusters} / {fleet clusters}${total("Clusters", "clusters", sums.clusters)}
+      × {fleet MachineDeployments}${total("MachineDeployments", "MachineDeployments", deployments)}`
   };
 }
 
@@ -167,9 +174,10 @@ export function clustersOfClasses(
   {classes}: Scenario
 ): Value {
   const total = (of: string, rows: readonly ClusterClass[]) =>
-    fromScenario("classes", `Clusters of ${of}`, "clusters", sumOfClasses(rows).clusters);
+    fromScenario("classes", `Clusters in ${of}`, "clusters", sumOfClasses(rows).clusters);
   return figure(label, "clusters")`
-    {part}${clusters} / {whole}${total("all classes", classes)} × {whole of that}${total(`classes ${which}`, some)}`;
+    {clusters}${clusters} / {fleet clusters}${total("all cluster profiles", classes)}
+    × {matching fleet clusters}${total(`profiles ${which}`, some)}`;
 }
 
 export const fleetLoad = (context: Context) =>
@@ -187,7 +195,7 @@ function withPools(load: ClusterLoad, {scenario, catalog}: Context): ClusterLoad
   const none = (label: string) => fromScenario("workersIn", label, "objects", 0);
   const isEach = workersIn === "pool-machines" || (kind === "machine-pools" && factsOf(provider).poolsHaveMachines);
   const hasMachines = isEach && units.includes("poolMachine");
-  const machineObjects = hasMachines ? load.workers : none("Machine objects of pools");
+  const machineObjects = hasMachines ? load.workers : none("Machine objects in pools");
   return {
     ...load,
     machineDeployments: none("MachineDeployments"),
@@ -222,7 +230,7 @@ const KINDS = "demand/object-kinds.csv";
 
 /** kB for each unit. A row without objects has the bytes that its unit adds to an object of another row. */
 export function sizeOfKind(row: ObjectKind): Value {
-  const [size, bytes] = [figure(`Size of ${row.type}`, "kB"), fromTable(KINDS, row, "bytes")];
+  const [size, bytes] = [figure(`${row.type} size`, "kB"), fromTable(KINDS, row, "bytes")];
   return row.count ? size`(${fromTable(KINDS, row, "count")} × ${bytes}) / 1000` : size`${bytes} / 1000`;
 }
 
@@ -238,10 +246,10 @@ function unitCounts(catalog: Catalog, provider: Provider) {
     objects: sums("Objects", "objects", kinds, count),
     customResources: sums("Custom resources", "objects", customResources, count),
     secrets: sums("Secrets", "objects", secrets, count),
-    customKB: sums("Size of the custom resources", "kB", customResources, sizeOfKind),
-    nativeKB: sums("Size of Secrets and the like", "kB", native, sizeOfKind),
-    ownObjects: sums("Objects of the provider", "objects", ownKinds(catalog, provider), count),
-    cachedKB: sums("Size of what the provider caches", "kB", cachedKinds(catalog, provider), sizeOfKind),
+    customKB: sums("Custom resource size", "kB", customResources, sizeOfKind),
+    nativeKB: sums("Built-in object size", "kB", native, sizeOfKind),
+    ownObjects: sums("Provider objects", "objects", ownKinds(catalog, provider), count),
+    cachedKB: sums("Provider cache size", "kB", cachedKinds(catalog, provider), sizeOfKind),
     series: sums("Series", "series", catalog.seriesPerObject, (row) =>
       fromTable("demand/series-per-object.csv", row, "series")
     )
@@ -254,7 +262,7 @@ function unitCounts(catalog: Catalog, provider: Provider) {
     value: (row: R) => Value
   ): PerUnit {
     const terms = (per: Per) => rows.flatMap((row) => (row.per === per ? [placedAt(row.id, value(row))] : []));
-    const sum = (per: Per) => sumValues(`${what} for each ${perLabels[per]}`, unit, terms(per));
+    const sum = (per: Per) => sumValues(`${what} per ${perLabels[per]}`, unit, terms(per));
     return Object.fromEntries(perUnits.map((per) => [per, sum(per)])) as PerUnit;
   }
 }

@@ -27,10 +27,11 @@ function rowOf(id: string, {catalog}: Context) {
 /** What a program writes for so many samples a second, or for so many nodes. */
 export function writesFor(id: string, load: Value, context: Context): DiskWrites {
   const {row, cell} = rowOf(id, context);
-  const writeMBps = figure(`${row.label}: written at its busiest`, "MB/s")`
-    ceil({bytes for each}${cell("bytes")} × {how many}${load} × {times the mean}${cell("times")} / 10^6)`;
+  const writeMBps = figure(`${row.label}: peak write throughput`, "MB/s")`
+    ceil({bytes per sample or node}${cell("bytes")} × {samples/s or nodes}${load}
+    × {peak-to-average ratio}${cell("times")} / 10^6)`;
   const iops = figure(`${row.label}: IOPS`, "IOPS")`
-    max({at least}${cell("iopsAtLeast")}, 10 × ceil({MB/s}${writeMBps} × 100 / {kB of a write}${cell("kBPerWrite")}))`;
+    max({minimum}${cell("iopsAtLeast")}, 10 × ceil({MB/s}${writeMBps} × 100 / {kB per write}${cell("kBPerWrite")}))`;
   return {iops, writeMBps, latencyMs: cell("writeMs")};
 }
 
@@ -40,8 +41,8 @@ export function etcdWrites(targets: readonly TargetValues[], context: Context): 
   const latencyMs = targetValue(targets, "fsync-p99") ?? null;
   if (iops === null) return {iops, latencyMs};
   const {cell} = rowOf("etcd", context);
-  const writeMBps = figure("etcd: written at its busiest", "MB/s")`
-    ceil({IOPS}${iops} × {kB of a write}${cell("kBPerWrite")} / 1000)`;
+  const writeMBps = figure("etcd: peak write throughput", "MB/s")`
+    ceil({IOPS}${iops} × {kB per write}${cell("kBPerWrite")} / 1000)`;
   return {iops, writeMBps, latencyMs};
 }
 
@@ -50,13 +51,13 @@ function together([first = noWrites, ...others]: readonly DiskWrites[]): DiskWri
   const of = (key: keyof DiskWrites) => [first, ...others].flatMap((writes) => writes[key] ?? []);
   return {
     iops: sumValues("IOPS", "IOPS", of("iops")),
-    writeMBps: sumValues("Written at the busiest", "MB/s", of("writeMBps")),
-    latencyMs: figure("Time of a write, p99", "ms", smallest, ...of("latencyMs"))
+    writeMBps: sumValues("Peak write throughput", "MB/s", of("writeMBps")),
+    latencyMs: figure("Write latency (p99)", "ms", smallest, ...of("latencyMs"))
   };
 }
 
 export function samplesPerSecond(series: Value, {input}: Context): Value {
-  return figure("Samples a second", "samples/s")`${series} / ${input("scrapeSeconds")}`;
+  return figure("Samples per second", "samples/s")`${series} / ${input("scrapeSeconds")}`;
 }
 
 /** What is written on the nodes of a management cluster, by row: by etcd, a Prometheus, and a store of logs. */
@@ -78,7 +79,7 @@ export function disksOf(
     }
     if (role === workers && hasLogs) {
       const nodes = rows.map((row) => row.nodes.plan);
-      writes.push(writesFor("logs", sumValues("Nodes with logs", "nodes", nodes), context));
+      writes.push(writesFor("logs", sumValues("Nodes that send logs", "nodes", nodes), context));
     }
     return together(writes);
   };
@@ -88,10 +89,10 @@ export function disksOf(
 function seriesOn({role, nodes}: SizedRow, demand: DemandValues, context: Context): Value {
   const series = demand.series.likely;
   if (role !== "observability")
-    return figure("Series of a Prometheus", "series")`
-      {in all}${series} / {parts}${prometheusParts(demand, false, context)}`;
-  return figure("Series of all Prometheus on a node", "series")`
-    {replicas}${context.rule("prometheus-replicas")} × {in all}${series} / {nodes}${nodes.plan}`;
+    return figure("Series per Prometheus shard", "series")`
+      {total series}${series} / {shards}${prometheusParts(demand, false, context)}`;
+  return figure("Series per Prometheus node", "series")`
+    {replicas}${context.rule("prometheus-replicas")} × {total series}${series} / {nodes}${nodes.plan}`;
 }
 
 const metrics = [
@@ -109,7 +110,7 @@ export function writeTargets(bill: readonly BillLineValues[]): TargetValues[] {
       const value = line[key];
       if (value === null || value === undefined) return [];
       const from = {source: "headroom", section: "Disk writes", kind: "estimate", printed: "", correction: ""} as const;
-      const reason = `By what ${line.component} writes at its busiest`;
+      const reason = `Based on peak write load (${line.component})`;
       return [{role, metric, value, unit, source: from.source, reason, alternatives: [{...from, value}]}];
     });
   });

@@ -94,7 +94,7 @@ function classesOfMembers(members: readonly Member[], classes: readonly ClusterC
 function loadOfClasses({name, classes}: {name: string; classes: readonly ClusterClass[]}): PartLoad | undefined {
   const sums = sumOfClasses(classes);
   const total = (what: string, key: keyof PartLoad) =>
-    fromScenario("environments", `${what} of ${name}`, key, sums[key]);
+    fromScenario("environments", `${what} in ${name}`, key, sums[key]);
   return classes.length
     ? {clusters: total("Workload clusters", "clusters"), machines: total("Machines", "machines")}
     : undefined;
@@ -102,18 +102,21 @@ function loadOfClasses({name, classes}: {name: string; classes: readonly Cluster
 
 /** Each cluster has a machine; the other machines go where the clusters are. */
 function loadsByWeight(owners: readonly {name: string; weight: number}[], {input}: Context): (PartLoad | undefined)[] {
-  const weights = owners.map(({name, weight}) => fromScenario("environments", `Size of ${name}`, "", weight));
+  const weights = owners.map(({name, weight}) => fromScenario("environments", `Relative size of ${name}`, "", weight));
   const counts = owners.map(({name}, index) =>
-    figure(`Workload clusters of ${name}`, "clusters", regionSeats(index, "environment"), input("clusters"), ...weights)
+    figure(`Workload clusters in ${name}`, "clusters", regionSeats(index, "environment"), input("clusters"), ...weights)
   );
   const isThere = counts.map((count) => choose((clusters) => clusters > 0, count));
   const present = counts.filter((_, index) => isThere[index]);
-  const further = figure("Machines beyond one a cluster", "machines")`${input("machines")} − ${input("clusters")}`;
+  const further = figure(
+    "Machines beyond the first in each cluster",
+    "machines"
+  )`${input("machines")} − ${input("clusters")}`;
   return counts.map((clusters, index) => {
     if (!isThere[index]) return undefined;
     const seats = regionSeats(isThere.slice(0, index).filter(Boolean).length, "environment");
-    const more = figure("Its further machines", "machines", seats, further, ...present);
-    return {clusters, machines: figure(`Machines of ${owners[index]?.name}`, "machines")`${clusters} + ${more}`};
+    const more = figure("Additional machines in this environment", "machines", seats, further, ...present);
+    return {clusters, machines: figure(`Machines in ${owners[index]?.name}`, "machines")`${clusters} + ${more}`};
   });
 }
 
@@ -136,7 +139,7 @@ function contextFor(load: PartLoad, fields: Partial<Scenario>, {scenario, catalo
 
 /** The canary has the fleet's platform and one cluster, no room to grow, and nothing that was chosen or measured for the large ones. */
 export function canaryContext(context: Context): Context {
-  const clusters = fromScenario("upgradeFirst", "Workload clusters of the canary", "clusters", 1);
+  const clusters = fromScenario("upgradeFirst", "Workload clusters managed by the canary", "clusters", 1);
   const shared = {etcdNodes: "auto", observabilityNodes: "auto", controllerNodes: "auto", etcdMembers: "auto"} as const;
   const alone = {
     layout: "single",

@@ -46,17 +46,17 @@ function tierFor(clusters: number, machines: number, catalog: Catalog): Tier {
   return larger(tierByClusters(clusters, catalog), tierByMachines(machines, catalog));
 }
 
-const withoutEnd = formula("1, since the tier has no upper end", "value", "from");
+const withoutEnd = formula("1, because the scale tier has no upper bound", "value", "lower bound");
 
 export function positionIn(tier: Tier, clusters: Value, machines: Value): Value {
   const share = (name: "clusters" | "machines", value: Value) => {
     const [from, to] = [`${name}From`, `${name}To`] as const;
     const low = fromTable(TIERS, tier, from);
-    const label = `Position by ${name}`;
+    const label = `Position in the scale tier, by ${name}`;
     if (tier[to] === null) return figure(label, "", withoutEnd, value, low);
     return figure(label, "", position, value, low, fromTable(TIERS, tier, to));
   };
-  return figure(`Position in tier ${tier.id}`, "")`
+  return figure(`Position in the ${tier.label} scale tier`, "")`
     max(${share("clusters", clusters)}, ${share("machines", machines)})`;
 }
 
@@ -90,7 +90,13 @@ export function guideAdvice(context: Context): Advice | undefined {
   const {id} = tierOf(context);
   if (!isBeyondLarge(id)) return undefined;
   const by = (load: "clusters" | "machines", most: string) =>
-    figure(`Management clusters by ${load}`, "clusters", ceilingOfRatio, context.input(load), context.rule(most));
+    figure(
+      `Management clusters required for the fleet's ${load}`,
+      "clusters",
+      ceilingOfRatio,
+      context.input(load),
+      context.rule(most)
+    );
   const counts = [
     by("clusters", `${id}-clusters-per-management-cluster`),
     by("machines", "xl-machines-per-management-cluster")
@@ -120,10 +126,17 @@ export function tableFor({clusters, machines}: PartLoad, fleetTier: TierId, {cat
   if (!isBeyondLarge(tier.id) && (small || !isBeyondLarge(fleetTier)))
     return {tier: tier.id, position: positionIn(tier, clusters, machines)};
   const by = (name: "clusters" | "machines", load: Value, from: Value) =>
-    figure(`Position in the XL rows by ${name}`, "", position, load, from, rule(`xl-${name}-per-management-cluster`));
+    figure(
+      `Position in the guide's XL range, by ${name}`,
+      "",
+      position,
+      load,
+      from,
+      rule(`xl-${name}-per-management-cluster`)
+    );
   return {
     tier: "xl",
-    position: figure("Position in the XL rows", "")`
+    position: figure("Position in the guide's XL range", "")`
       max(${by("clusters", clusters, fromClusters)}, ${by("machines", machines, fromMachines)})`
   };
 }
@@ -137,7 +150,7 @@ export const columns = {
   nodes: {name: "nodes", unit: "nodes"},
   vcpu: {name: "vCPU per node", unit: "vCPU"},
   memoryGiB: {name: "memory per node", unit: "GiB"},
-  storageGB: {name: "storage per node", unit: "GB"}
+  storageGB: {name: "disk per node", unit: "GB"}
 } as const;
 export type Column = keyof typeof columns;
 export const columnIds = Object.keys(columns) as Column[];
@@ -160,7 +173,7 @@ export const unrounded = formula("{low} + {share} × ({high} − {low})", "share
 const interpolatedOdd = formula("next odd(round({low} + {position} × ({high} − {low})))", "position", "low", "high");
 
 const interpolatedWithOverhead = formula(
-  "round(({low} + {position} × ({high} − {low})) × (1 + {overhead in %} / 100))"
+  "round(({low} + {position} × ({high} − {low})) × (1 + {overhead percentage} / 100))"
 );
 
 /** Reads ranges off a guide row: the bounds are the guide's own, the plan lies between them at the position. */
@@ -180,7 +193,7 @@ export function sizer(row: BillRow, share: Value, isOdd = false, overhead?: Rang
   };
 }
 
-const withOverhead = formula("round({size} × (1 + {overhead in %} / 100))");
+const withOverhead = formula("round({size} × (1 + {overhead percentage} / 100))");
 
 /** The edition's overhead in per cent, or undefined for the baseline. Source: S001; half way between is the plan. */
 function overheadOf({scenario, catalog, rule}: Context): Range<Value> | undefined {
@@ -188,7 +201,7 @@ function overheadOf({scenario, catalog, rule}: Context): Range<Value> | undefine
   if (!row || row.overheadHigh === 0) return undefined;
   const low = fromTable(EDITIONS, row, "overheadLow");
   const high = fromTable(EDITIONS, row, "overheadHigh");
-  return {low, plan: figure(`Overhead of ${row.label}`, "%", unrounded, rule("edition-plan-share"), low, high), high};
+  return {low, plan: figure(`${row.label} overhead`, "%", unrounded, rule("edition-plan-share"), low, high), high};
 }
 
 export function editionRow(edition: Scenario["edition"], catalog: Catalog): Edition | undefined {
@@ -216,13 +229,13 @@ export function rungAt(clusters: Value, machines: Value, catalog: Catalog) {
   const group = (name: string, of: "etcd" | "apiServer", each: string, count: Value) => {
     const vcpu = between(`vCPU per ${each}`, "vCPU", `${of}Vcpu`);
     const memoryGiB = between(`Memory per ${each}`, "GiB", `${of}MemoryGiB`);
-    const totalVcpu = figure(`${name}: vCPU in total`, "vCPU", product, count, vcpu);
+    const totalVcpu = figure(`${name}: total vCPU`, "vCPU", product, count, vcpu);
     return {
       count,
       vcpu,
       memoryGiB,
       totalVcpu,
-      totalMemoryGiB: figure(`${name}: memory in total`, "GiB", product, count, memoryGiB)
+      totalMemoryGiB: figure(`${name}: total memory`, "GiB", product, count, memoryGiB)
     };
   };
   const last = catalog.ladder.at(-1) ?? high;
@@ -241,11 +254,11 @@ export function rungAt(clusters: Value, machines: Value, catalog: Catalog) {
   };
 }
 
-export const position = formula("max(0, min(1, ({value} − {from}) / ({to} − {from})))");
+export const position = formula("max(0, min(1, ({value} − {lower bound}) / ({upper bound} − {lower bound})))");
 
 export const interpolated = formula("round({low} + {position} × ({high} − {low}))", "position", "low", "high");
 
-const logPosition = formula("max(0, min(1, ln({value} / {from}) / ln({to} / {from})))");
+const logPosition = formula("max(0, min(1, ln({value} / {lower bound}) / ln({upper bound} / {lower bound})))");
 
 /** Between which anchors a value lies, and how far from the lower to the upper one, 0 to 1. */
 function place(value: Value, column: "clusters" | "machines", catalog: Catalog) {
@@ -254,11 +267,11 @@ function place(value: Value, column: "clusters" | "machines", catalog: Catalog) 
   const index = Math.min(Math.max(0, below), catalog.ladder.length - 2);
   const [low, high] = anchorsAt(index, catalog);
   const anchors = [low, high].map((rung) => fromTable(LADDER, rung, column));
-  return {index, share: figure(`Position between anchors by ${column}`, "", logPosition, value, ...anchors)};
+  return {index, share: figure(`Position between sizing table rows, by ${column}`, "", logPosition, value, ...anchors)};
 }
 
 function anchorsAt(index: number, {ladder}: Catalog): [Rung, Rung] {
   const [low, high] = [ladder[index], ladder[index + 1]];
-  if (!low || !high) throw new Error(`${LADDER}: at least two rows are needed`);
+  if (!low || !high) throw new Error(`${LADDER}: at least two rows are required`);
   return [low, high];
 }

@@ -74,7 +74,7 @@ export function askedRows(
   if (onServers) return rows;
   const workers = {role: "platform", component: "Platform workers", hostsEtcd: false} as const;
   if (isSizedByMaker(platform, "platform", context)) {
-    const row = {...workers, component: `Workers of ${label}`};
+    const row = {...workers, component: `${label} workers`};
     rows.push({...rowOf(row, (site) => makersWorkers(workerSizes(site), site, platform)), source});
   } else if (platform.components.length) rows.push(rowOf(workers, (site) => platformWorkerSizes(site, platform)));
   else if (!(dedicated.observability && dedicated.controllers)) rows.push(rowOf(workers, workerSizes));
@@ -165,11 +165,12 @@ export function largestNode({scenario, catalog, rule}: Context): Amount {
 export function targetsByDemand(targets: readonly TargetValues[], demand: DemandValues, {rule}: Context) {
   return targets.map((target) => {
     if (target.metric !== "iops" || typeof target.value === "string") return target;
-    const value = figure("IOPS of an etcd disk", "IOPS")`
-      max({the most that is published}${target.value},
-      ceil({disk writes for each write}${rule("etcd-ios-per-write")} × {writes/s}${demand.peakWritesPerSecond.likely}))`;
+    const value = figure("etcd disk IOPS", "IOPS")`
+      max({highest published requirement}${target.value},
+      ceil({disk writes per etcd write}${rule("etcd-ios-per-write")}
+      × {peak writes/s}${demand.peakWritesPerSecond.likely}))`;
     const reason =
-      "The most that is published for a fleet of this size, or what etcd writes in an upgrade if that is more";
+      "The highest published requirement for this fleet size, or etcd's write load during an upgrade if that is higher";
     return {...target, value, reason};
   });
 }
@@ -192,17 +193,17 @@ export function makerSizes(id: PlatformId, {clusters, machines}: PartLoad, conte
   const size = (column: AmountKey) =>
     isWithin
       ? cell(column)
-      : figure(`${amountWords[column]} beyond ${row.label}`, amountUnits[column])`
-        ceil({size}${cell(column)} × max(1, {clusters}${clusters} / {clusters published}${clustersTo},
-        {machines}${machines} / {machines published}${machinesTo}))`;
+      : figure(`${row.label}: extrapolated ${amountWords[column]}`, amountUnits[column])`
+        ceil({vendor size}${cell(column)} × max(1, {clusters}${clusters} / {rated clusters}${clustersTo},
+        {machines}${machines} / {rated machines}${machinesTo}))`;
   return {nodes: cell("nodes"), vcpu: size("vcpu"), memoryGiB: size("memoryGiB"), storageGB: cell("storageGB")};
 }
 
 export function makersUse(id: PlatformId, load: PartLoad, context: Context): Amount {
   const size = makerSizes(id, load, context);
-  const used = formula("{in use in %} % × {nodes} × {each}");
+  const used = formula("{utilization}% × {nodes} × {node size}");
   return amountBy<Value>(
-    "that the platform uses of its maker's size",
+    "Platform usage at the vendor's sizing",
     used,
     context.rule("maker-size-used"),
     size.nodes,
@@ -213,7 +214,7 @@ export function makersUse(id: PlatformId, load: PartLoad, context: Context): Amo
 function sizeFor(id: PlatformId, clusters: number, machines: number, sizes: readonly MakerSize[]): MakerSize {
   const own = sizes.filter(({platform}) => platform === id);
   const found = own.find((row) => clusters <= row.clustersTo && machines <= row.machinesTo) ?? own.at(-1);
-  if (!found) throw new Error(`${SIZES}: no row of ${id}`);
+  if (!found) throw new Error(`${SIZES}: no row for ${id}`);
   return found;
 }
 
@@ -223,11 +224,13 @@ export function measuredUse(id: PlatformId, {clusters}: Pick<PartLoad, "clusters
   const endFor = (count: number) => points.findIndex((point, index) => index > 0 && count <= point.clusters);
   const end = choose(endFor, clusters);
   const [from, to] = points.slice(end < 0 ? -2 : end - 1);
-  if (!from || !to) throw new Error(`${USE}: at least two rows are needed`);
-  return eachAmount("that the platform uses", (of, key) => {
+  if (!from || !to) throw new Error(`${USE}: at least two rows are required`);
+  return eachAmount("Platform usage", (of, key) => {
     const use = (row: PlatformUse) => fromTable(USE, row, key === "vcpu" ? "cores" : "memoryGiB");
-    return of`{use there}${use(from)} + ({clusters}${clusters} − {clusters there}${fromTable(USE, from, "clusters")})
-      / ({clusters here}${fromTable(USE, to, "clusters")} − {clusters there}) × ({use here}${use(to)} − {use there})`;
+    return of`{lower benchmark usage}${use(from)}
+      + ({clusters}${clusters} − {lower benchmark clusters}${fromTable(USE, from, "clusters")})
+      / ({upper benchmark clusters}${fromTable(USE, to, "clusters")} − {lower benchmark clusters})
+      × ({upper benchmark usage}${use(to)} − {lower benchmark usage})`;
   });
 }
 
@@ -245,14 +248,14 @@ function asMakerSays(own: Sizes, site: Site, {row}: Platform, others: Amount<Ter
   const {component} = site.row;
   const free = context.input("headroomPercent");
   const size = (key: AmountKey, what: string) => figure(`${component}: ${amountWords[key]}${what}`, amountUnits[key]);
-  const raised = (key: AmountKey, asked: Term) => size(key, ", the largest node at most")`
-    min(${size(key, " with its platform")`max(${own[key]}, ${asked})`}, ${most[key]})`;
+  const raised = (key: AmountKey, asked: Term) => size(key, ", capped at the largest node size")`
+    min(${size(key, " including the platform")`max(${own[key]}, ${asked})`}, ${most[key]})`;
   if (row.sizedBy === "use") {
     const use = measuredUse(row.id, demand, context);
     const forUse = (key: AmountKey) => {
-      const all = others ? size(key, " that everything uses")`${use[key]} + ${others[key]}` : use[key];
-      return size(key, " for what is used")`
-        ceil({in use}${all} / (({nodes}${own.nodes} − 1) × (1 − {kept free in %}${free} %)))`;
+      const all = others ? size(key, " used by all pods")`${use[key]} + ${others[key]}` : use[key];
+      return size(key, " required per node")`
+        ceil({total usage}${all} / (({nodes}${own.nodes} − 1) × (1 − {headroom}${free}%)))`;
     };
     return {...own, ...amountOf((key) => raised(key, forUse(key)))};
   }
@@ -261,14 +264,14 @@ function asMakerSays(own: Sizes, site: Site, {row}: Platform, others: Amount<Ter
   // larger where the other requests do not fit into what the platform leaves
   const withOthers = (key: AmountKey) =>
     used
-      ? size(key, " by its maker")`
-        max({size}${maker[key]}, ceil(({in use}${used[key]} + {other pods}${others[key]})
-        / ({nodes}${maker.nodes} × (1 − {kept free in %}${free} %))))`
+      ? size(key, " based on vendor sizing")`
+        max({vendor size}${maker[key]}, ceil(({platform usage}${used[key]} + {other pod requests}${others[key]})
+        / ({nodes}${maker.nodes} × (1 − {headroom}${free}%))))`
       : maker[key];
   return {
     ...amountOf((key) => raised(key, withOthers(key))),
     nodes: figure(`${component}: nodes`, "nodes")`max(${own.nodes}, ${maker.nodes})`,
-    storageGB: figure(`${component}: storage`, "GB")`max(${own.storageGB}, ${maker.storageGB})`
+    storageGB: figure(`${component}: disk`, "GB")`max(${own.storageGB}, ${maker.storageGB})`
   };
 }
 
@@ -276,8 +279,8 @@ function serversForAll(own: Sizes, site: Site, platform: Platform): Sizes {
   const {demand, context} = site;
   const {component} = site.row;
   const all = [platformRequests(platform, demand, context), ...sharedRequests(site, platform)];
-  const sizes = asMakerSays(own, site, platform, amountBy<Term>("of other pods than the platform's", sum, ...all));
-  const disk = figure(`${component}: storage for everything`, "GB");
+  const sizes = asMakerSays(own, site, platform, amountBy<Term>("Non-platform pod requests", sum, ...all));
+  const disk = figure(`${component}: disk including metrics`, "GB");
   return {...sizes, storageGB: disk`max(${sizes.storageGB}, ${metricsDisk(site)})`};
 }
 

@@ -17,17 +17,17 @@ export function hostedClusters({clusters}: Pick<PartLoad, "clusters">, context: 
   if (!classes.length) return controlPlaneMachines === 0 ? clusters : null;
   const hosted = classes.filter((row) => row.controlPlaneMachines === 0);
   const label = "Clusters with a hosted control plane";
-  return hosted.length ? clustersOfClasses(label, clusters, "without control-plane machines", hosted, scenario) : null;
+  return hosted.length ? clustersOfClasses(label, clusters, "without control plane machines", hosted, scenario) : null;
 }
 
 const labels = {
-  pods: ["Pods of a hosted control plane", "pods"],
-  cores: ["Cores of a hosted control plane", "cores"],
-  memoryGiB: ["Memory of a hosted control plane", "GiB"],
-  storageGB: ["Disks of a hosted control plane", "GB"],
-  balancers: ["Load balancers of a hosted control plane", "load balancers"],
-  volumes: ["Volumes of a hosted control plane", "volumes"],
-  nodeVolumes: ["Volumes that a node can attach", "volumes"]
+  pods: ["Pods per hosted control plane", "pods"],
+  cores: ["Cores per hosted control plane", "cores"],
+  memoryGiB: ["Memory per hosted control plane", "GiB"],
+  storageGB: ["Disk per hosted control plane", "GB"],
+  balancers: ["Load balancers per hosted control plane", "load balancers"],
+  volumes: ["Volumes per hosted control plane", "volumes"],
+  nodeVolumes: ["Attachable volumes per node", "volumes"]
 } as const;
 
 export function eachOf(figure: Exclude<keyof typeof labels, "nodeVolumes">, context: Context): Value {
@@ -46,7 +46,7 @@ function sizesOf({scenario, catalog}: Pick<Context, "scenario" | "catalog">): re
 
 export function flavourOf(context: Pick<Context, "scenario" | "catalog">): HostedRow {
   const [first] = sizesOf(context);
-  if (!first) throw new Error(`${HOSTED}: no row of ${context.scenario.hostedControlPlanes}`);
+  if (!first) throw new Error(`${HOSTED}: no row for ${context.scenario.hostedControlPlanes}`);
   return first;
 }
 
@@ -72,27 +72,29 @@ type Request = keyof typeof hostedColumns;
 
 function requestsOf(what: Request, bound: Bound, hosted: Value, {clusters, machines}: PartLoad, context: Context) {
   const {scenario} = context;
-  const [label, unit] = labels[what];
+  const [, unit] = labels[what];
+  const label = `Hosted control plane ${what === "cores" ? "CPU" : "memory"} requests`;
   const own = ownFigure(what, context);
-  if (own !== undefined) return figure(`${label}s`, unit, productOf, hosted, own);
+  if (own !== undefined) return figure(label, unit, productOf, hosted, own);
   const cell = (row: HostedRow) => fromTable(HOSTED, row, hostedColumns[what][bound]);
   if (scenario.classes.length) {
-    const total = (of: string, number: number) => fromScenario("classes", `Clusters of ${of}`, "clusters", number);
+    const total = (of: string, number: number) => fromScenario("classes", `Clusters in ${of}`, "clusters", number);
     const without = scenario.classes.filter(({controlPlaneMachines}) => controlPlaneMachines === 0);
     const terms = without.flatMap((row) => [
-      total(`class ${row.name}`, row.clusters),
+      total(`profile ${row.name}`, row.clusters),
       cell(sizeFor(row.workers, context))
     ]);
-    const inFleet = figure(`${label}s`, unit, sumOfProducts, ...terms);
-    return figure(`${label}s here`, unit)`
-      {part}${clusters} / {whole}${total("all classes", scenario.clusters)} × {whole of that}${inFleet}`;
+    const inFleet = figure(label, unit, sumOfProducts, ...terms);
+    return figure(`${label} in this management cluster`, unit)`
+      {clusters}${clusters} / {fleet clusters}${total("all cluster profiles", scenario.clusters)}
+      × {fleet requests}${inFleet}`;
   }
   const sizes = sizesOf(context);
   const larger = sizes.slice(1).flatMap((row, index) => {
     const before = sizes[index] as HostedRow;
     return [cell(row), cell(bound === "high" ? row : before), fromTable(HOSTED, before, "workersTo")];
   });
-  return figure(`${label}s`, unit, inSizes, hosted, machines, cell(flavourOf(context)), ...larger);
+  return figure(label, unit, inSizes, hosted, machines, cell(flavourOf(context)), ...larger);
 }
 
 function sizeFor(workers: number, context: Pick<Context, "scenario" | "catalog">): HostedRow {
@@ -120,24 +122,24 @@ function nodeOf(context: Context) {
   const volumes = ownFigure("nodeVolumes", context) ?? (row && fromTable("rollout/constants.csv", row, "likely"));
   const each = eachOf("volumes", context);
   const node = {vcpu: rule("hosted-node-vcpu"), memoryGiB: rule("hosted-node-memory"), pods: rule("hosted-node-pods")};
-  const byPods = figure("Control planes whose pods a node takes", "")`
+  const byPods = figure("Control planes per node, limited by pods", "")`
     ${node.pods} / max(1, ${eachOf("pods", context)})`;
   if (volumes === undefined || !numberOf(each)) return {...node, volumes, controlPlanes: byPods};
-  const byVolumes = figure("Control planes whose volumes a node attaches", "")`max(1, ${volumes}) / ${each}`;
-  const fitted = (what: Request, least: string, usual: Value) => figure("Size of a node", labels[what][1])`
-    min({usual}${usual}, max({smallest}${rule(least)}, ceil({control planes}${byVolumes}
-    × {each}${eachOf(what, context)} / ({share in %}${rule("hosted-node-use")} %))))`;
-  const controlPlanes = figure("Control planes on a node", "", smallest, byPods, byVolumes);
+  const byVolumes = figure("Control planes per node, limited by volumes", "")`max(1, ${volumes}) / ${each}`;
+  const fitted = (what: Request, least: string, usual: Value) => figure("Node size", labels[what][1])`
+    min({standard size}${usual}, max({minimum size}${rule(least)}, ceil({control planes}${byVolumes}
+    × {request per control plane}${eachOf(what, context)} / ({target utilization}${rule("hosted-node-use")}%))))`;
+  const controlPlanes = figure("Control planes per node", "", smallest, byPods, byVolumes);
   if (row && row.low < row.likely) return {...node, volumes, controlPlanes}; // smaller nodes attach fewer
   const vcpu = fitted("cores", "node-vcpu-floor", node.vcpu);
   return {...node, volumes, controlPlanes, vcpu, memoryGiB: fitted("memoryGiB", "node-memory-floor", node.memoryGiB)};
 }
 
 /** While versions change, new pods start before the old ones end: in the room that is kept free, where that is enough. */
-const nodesFilled = formula("{in all} / (max(1, {size of a node})[ × min({share in %} %, 1 / (1 + {twice}))])");
+const nodesFilled = formula("{total} / (max(1, {node capacity})[ × min({target utilization}%, 1 / (1 + {surge}))])");
 
 export const hostedPods = (clusters: Value, context: Context) =>
-  figure("Pods of hosted control planes", "pods", productOf, clusters, eachOf("pods", context));
+  figure("Hosted control plane pods", "pods", productOf, clusters, eachOf("pods", context));
 
 /** What hosted control planes take of their nodes, pods first, and how many nodes each of that fills. */
 export function hostedLoads(load: PartLoad, context: Context, bound: Bound = "plan", areAllUpgraded = false) {
@@ -145,13 +147,16 @@ export function hostedLoads(load: PartLoad, context: Context, bound: Bound = "pl
   if (clusters === null) return [];
   const [{rule, scenario}, node] = [context, nodeOf(context)];
   const cell = (column: "surgePercent" | "atOnce" | "routers") => fromTable(HOSTED, flavourOf(context), column);
-  const twice = figure("Share of the pods that stand twice while versions change", "ratio")`
-    {of one in %}${cell("surgePercent")} %
-    × min(1, {at once}${areAllUpgraded ? clusters : cell("atOnce")} / max(1, {in all}${clusters}))`;
+  const twice = figure("Pod surge during upgrades", "ratio")`
+    {surge per control plane}${cell("surgePercent")}%
+    × min(1, {concurrent upgrades}${areAllUpgraded ? clusters : cell("atOnce")} / max(1, {control planes}${clusters}))`;
   const asked = (what: Request) => requestsOf(what, bound, clusters, load, context);
-  const volumes = figure("Volumes of hosted control planes", "volumes")`${clusters} × ${eachOf("volumes", context)}`;
-  const routers = figure("Routers of hosted control planes", "pods", productOf, clusters, cell("routers"));
-  const [use, everyPod] = [rule("hosted-node-use"), fromScenario("hostedControlPlanes", "Every pod counts", "%", 100)];
+  const volumes = figure("Hosted control plane volumes", "volumes")`${clusters} × ${eachOf("volumes", context)}`;
+  const routers = figure("Hosted control plane routers", "pods", productOf, clusters, cell("routers"));
+  const [use, everyPod] = [
+    rule("hosted-node-use"),
+    fromScenario("hostedControlPlanes", "Usable share of the pod limit", "%", 100)
+  ];
   const hasInterfaces = factsOf(scenario.provider).routersNeedInterfaces; // elsewhere pods share those of their node
   const all = [
     ["pods", "pods", hostedPods(clusters, context), node.pods, everyPod, twice],
@@ -162,33 +167,33 @@ export function hostedLoads(load: PartLoad, context: Context, bound: Bound = "pl
   ] as const;
   return all.flatMap(([of, name, used, size, ...shares]) => {
     if (size === undefined) return [];
-    return {of, name, used, nodes: figure(`Nodes for their ${name}`, "nodes", nodesFilled, used, size, ...shares)};
+    return {of, name, used, nodes: figure(`Nodes required for ${name}`, "nodes", nodesFilled, used, size, ...shares)};
   });
 }
 
-const component = "Workers for hosted control planes";
+const component = "Hosted control plane workers";
 
 /** One node is to spare. Source: OKD, hosted control planes. */
 export function hostedNodes(loads: ReturnType<typeof hostedLoads>): Value {
-  const filled = figure("Nodes that hosted control planes fill", "nodes", largest, ...loads.map(({nodes}) => nodes));
-  return figure(`${component}: nodes`, "nodes")`ceil({filled}${filled}) + 1`;
+  const filled = figure("Nodes required for hosted control planes", "nodes", largest, ...loads.map(({nodes}) => nodes));
+  return figure(`${component}: nodes`, "nodes")`ceil({required nodes}${filled}) + 1`;
 }
 
 export function hostedRow(load: PartLoad, context: Context): SizedRow | null {
   if (hostedClusters(load, context) === null) return null;
   const nodes = eachBound((bound) => hostedNodes(hostedLoads(load, context, bound)));
   const {vcpu, memoryGiB, controlPlanes} = nodeOf(context);
-  const disk = figure(`${component}: storage per node`, "GB")`{floor}${context.rule("node-storage-floor")}
-    + ceil({control planes}${controlPlanes} × {volumes of each}${eachOf("storageGB", context)})`;
+  const disk = figure(`${component}: disk per node`, "GB")`{minimum disk}${context.rule("node-storage-floor")}
+    + ceil({control planes}${controlPlanes} × {disk per control plane}${eachOf("storageGB", context)})`;
   const sizes = {nodes, vcpu: fixedRange(vcpu), memoryGiB: fixedRange(memoryGiB), storageGB: fixedRange(disk)};
   const what = {role: "hosted-control-planes", component, hostsEtcd: false, storageClass: "SSD"} as const;
   return totalled({...what, basis: "demand", source: flavourOf(context).source}, sizes, nodes);
 }
 
 export function hostedObjects(clusters: Value, context: Context) {
-  const objects = figure("Objects of hosted control planes", "objects")`
-    {pods}${hostedPods(clusters, context)} × {for each pod}${context.rule("hosted-objects-per-pod")}`;
-  const megabytes = figure("Size of hosted control planes' objects", "MB")`
+  const objects = figure("Hosted control plane objects", "objects")`
+    {pods}${hostedPods(clusters, context)} × {objects per pod}${context.rule("hosted-objects-per-pod")}`;
+  const megabytes = figure("Size of hosted control plane objects", "MB")`
     (${objects} × ${fromTable(HOSTED, flavourOf(context), "objectKB")}) / 1000`;
   return {objects, megabytes};
 }

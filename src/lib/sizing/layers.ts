@@ -87,7 +87,7 @@ function lineAt(place: Place, instances: Term | undefined, row: (count?: Range<V
   return {id, region, managementCluster, ...counted, ...noWrites};
 }
 
-const oneForEach = formula("1, on a line for each of them", "count");
+const oneForEach = formula("1, listed on one BOM line per instance", "count");
 
 function instancesOf(component: string, one: Value, each?: Value): Value {
   return each === undefined ? one : figure(`${component}: instances`, "instances", oneForEach, each);
@@ -106,13 +106,15 @@ function hubPlaces({regions}: Placement, hubs: Value): Place[] {
 function hubsOf({regions, clusters}: Placement, context: Context): Value {
   const {rule} = context;
   const count = fromScenario("regions", "Number of regions", "regions", regions.length);
-  const wanted = figure("Hubs wanted", "hubs")`max(${rule("hubs-at-least")}, ${count})`;
+  const wanted = figure("Recommended hubs", "hubs")`max(${rule("hubs-at-least")}, ${count})`;
   return figure("Hubs", "hubs")`min(${wanted}, ${clusters})`;
 }
 
-const scaled = formula("round({size} × max(1, {load} / {covered}))");
+const scaled = formula("round({size} × max(1, {clusters} / {rated clusters}))");
 
-const interpolatedScaled = formula("round(({low} + {position} × ({high} − {low})) × max(1, {load} / {covered}))");
+const interpolatedScaled = formula(
+  "round(({low} + {position} × ({high} − {low})) × max(1, {clusters} / {rated clusters}))"
+);
 
 /** Object storage by position; the hierarchical layer lets it grow with the clusters beyond those the row covers. */
 function objectStorage(position: Value, context: Context, clusters?: Value): BillLineValues {
@@ -131,13 +133,13 @@ function objectStorage(position: Value, context: Context, clusters?: Value): Bil
   };
 }
 
-const thanosMemory = formula("ceil({own} + {for each million} × {series}[ / {hubs}] / 1,000,000)");
+const thanosMemory = formula("ceil({base memory} + {memory per million series} × {series}[ / {hubs}] / 1,000,000)");
 
 const thanosVcpu = formula(
-  "max({at least}, ceil({series}[ / {hubs}] / {series for each vCPU}))",
-  "at least",
+  "max({minimum}, ceil({series}[ / {hubs}] / {series per vCPU}))",
+  "minimum",
   "series",
-  "series for each vCPU",
+  "series per vCPU",
   "hubs"
 );
 
@@ -176,26 +178,27 @@ export function askedLayers({management, demand}: Fleet, context: Context): Bill
 export function storedMetrics({demand}: Fleet, context: Context): BillLineValues[] {
   if (!context.scenario.centraliseMetrics) return [];
   const [{rule}, fleet] = [context, demand()];
-  const one = fromScenario("centraliseMetrics", "One for all", "instances", 1);
+  const one = fromScenario("centraliseMetrics", "One shared instance", "instances", 1);
   const pairs = thanosInstances(fleet, context);
   const instanceRange = rangeOf(pairs.instances);
-  const samples = figure("Samples of all Prometheus", "samples/s")`
-    {replicas}${rule("prometheus-replicas")} × {of each}${samplesPerSecond(fleet.series.likely, context)}`;
-  const read = figure("Samples for each store", "samples/s")`
-    {copies}${rule("thanos-instances")} × {in all}${samples} / {stores}${pairs.instances.likely}`;
-  const disk = figure("Disk of the Thanos compactor", "GB", roundedUp, fleet.compactorDiskGB);
-  const compactor = figure("Disk of the Thanos compactor, not below the floor", "GB")`
+  const samples = figure("Sample rate of all Prometheus replicas", "samples/s")`
+    {replicas}${rule("prometheus-replicas")}
+    × {samples/s per replica}${samplesPerSecond(fleet.series.likely, context)}`;
+  const read = figure("Sample rate per Thanos Store instance", "samples/s")`
+    {replicas}${rule("thanos-instances")} × {total samples/s}${samples} / {instances}${pairs.instances.likely}`;
+  const disk = figure("Thanos Compactor disk, rounded up", "GB", roundedUp, fleet.compactorDiskGB);
+  const compactor = figure("Thanos Compactor disk, at least the minimum size", "GB")`
     max(${rule("compactor-disk-floor")}, ${disk})`;
   const nothing = {vcpu: none("vCPU"), memoryGiB: none("GiB"), storageGB: none("GB"), instances: one};
   return [
-    {...globalLine("thanos-query", "Thanos query", {...pairs, memoryGiB: pairs.queryGiB}), instanceRange},
+    {...globalLine("thanos-query", "Thanos Query", {...pairs, memoryGiB: pairs.queryGiB}), instanceRange},
     {
-      ...globalLine("thanos-store", "Thanos store", {...pairs, storageGB: rule("node-storage-floor")}),
+      ...globalLine("thanos-store", "Thanos Store", {...pairs, storageGB: rule("node-storage-floor")}),
       instanceRange,
       ...writesFor("thanos-store", read, context)
     },
     {
-      ...globalLine("thanos-compactor", "Thanos compactor", {...compactorSize(fleet, context), storageGB: compactor}),
+      ...globalLine("thanos-compactor", "Thanos Compactor", {...compactorSize(fleet, context), storageGB: compactor}),
       ...writesFor("thanos-compactor", samples, context)
     },
     {
@@ -211,15 +214,18 @@ export function storedMetrics({demand}: Fleet, context: Context): BillLineValues
 function thanosInstances({series}: FleetDemand, context: Context) {
   const {rule} = context;
   const copies = rule("thanos-instances");
-  const most = figure("Series that a small node holds for Thanos", "series")`
-    min({series for each vCPU}${rule("thanos-series-per-vcpu")} × {vCPU}${rule("node-vcpu-floor")},
-    ({GiB}${rule("node-memory-floor")} − {own}${rule("thanos-memory")})
-    / {for each million}${rule("thanos-memory-per-million-series")} × 1,000,000)`;
+  const most = figure("Max. series per Thanos instance on a small node", "series")`
+    min({series per vCPU}${rule("thanos-series-per-vcpu")} × {node vCPU}${rule("node-vcpu-floor")},
+    ({node memory}${rule("node-memory-floor")} − {base memory}${rule("thanos-memory")})
+    / {memory per million series}${rule("thanos-memory-per-million-series")} × 1,000,000)`;
   const instances = figure("Instances", "instances", machinesFor, copies, series, most);
-  const filled = figure("Full instances", "instances", machinesFilled, copies, series, most);
-  const held = figure("Series of each", "series")`{copies}${copies} × {series}${series} / {full ones}${filled}`;
+  const filled = figure("Instances before rounding", "instances", machinesFilled, copies, series, most);
+  const held = figure(
+    "Series per instance",
+    "series"
+  )`{replicas}${copies} × {series}${series} / {instances before rounding}${filled}`;
   const query = [rule("thanos-memory"), rule("thanos-query-memory-per-million-series"), held];
-  const queryGiB = figure("Memory of a Thanos query", "GiB", thanosMemory, ...query);
+  const queryGiB = figure("Memory per Thanos Query instance", "GiB", thanosMemory, ...query);
   return {instances, ...thanosSize(held, context), queryGiB, storageGB: none("GB")};
 }
 
@@ -227,15 +233,15 @@ function thanosInstances({series}: FleetDemand, context: Context) {
 function compactorSize({series}: FleetDemand, context: Context) {
   const size = thanosSize(series, context);
   const most = {vcpu: context.rule("node-vcpu-cap"), memoryGiB: context.rule("node-memory-cap")};
-  return amountBy<Term>("of the compactor", smallest, size, most);
+  return amountBy<Term>("Thanos Compactor", smallest, size, most);
 }
 
 function thanosSize(series: Term, {rule}: Context, hubs: readonly Value[] = []): Amount<Term> {
   const [cores, each] = [rule("thanos-vcpu"), rule("thanos-series-per-vcpu")];
   const memory = [rule("thanos-memory"), rule("thanos-memory-per-million-series")];
   return {
-    vcpu: figure("vCPU of a Thanos component", "vCPU", thanosVcpu, cores, series, each, ...hubs),
-    memoryGiB: figure("Memory of a Thanos component", "GiB", thanosMemory, ...memory, series, ...hubs)
+    vcpu: figure("vCPU per Thanos instance", "vCPU", thanosVcpu, cores, series, each, ...hubs),
+    memoryGiB: figure("Memory per Thanos instance", "GiB", thanosMemory, ...memory, series, ...hubs)
   };
 }
 
@@ -244,7 +250,7 @@ function globalLine(id: Role, component: string, unit: Unit): BillLineValues {
 }
 
 function none(unit: string): Value {
-  return fromScenario("layout", "None of its own", unit, 0);
+  return fromScenario("layout", "None required", unit, 0);
 }
 
 function hubLines(management: Placement, {series}: FleetDemand, context: Context): BillLineValues[] {
@@ -260,7 +266,7 @@ function lineOf(
   unit: Unit,
   each?: Value
 ): BillLineValues {
-  const one = fromScenario("layout", "One of them", "instances", 1);
+  const one = fromScenario("layout", "Single instance", "instances", 1);
   const instances = unit.nodes === undefined ? (unit.instances ?? instancesOf(component, one, each)) : undefined;
   const sizes = eachColumn((column) => rangeOf(unit[column] ?? none(columns[column].unit)));
   const hostsEtcd = controlPlanes.includes(role);

@@ -88,7 +88,7 @@ function joined(all: readonly Managed[], named: readonly Subfleet[], scenario: S
   const each = all.map(({management}) => management);
   const {layout, shards} = each.find((one) => one.layout !== "single") ?? (each[0] as Management);
   const counts = each.map(({clusters}, index) => placedAt(named[index]?.name ?? "", clusters));
-  const clusters = sumValues("Management clusters of all environments", "clusters", counts);
+  const clusters = sumValues("Management clusters in all environments", "clusters", counts);
   const sizedAs = tablesOf(sized.map(({table}) => table));
   const raised = each.some((one) => one.raised);
   return {management: {layout, clusters, regions, raised, shards, sizedAs, environments}, parts, sized};

@@ -7,6 +7,7 @@ import {always, choose, figure, fromScenario, numberOf, type Value} from "../mod
 import type {ClusterClass} from "../scenario/field-kinds.js";
 import {fields, type layouts, type Scenario} from "../scenario/fields.js";
 import {sumOfClasses} from "../scenario/parse.js";
+import {upperFirst} from "../text/format.js";
 import type {Context, Part, PartLoad} from "./context.js";
 import type {Advice} from "./guide.js";
 import {isAwayTooLong} from "./recovery.js";
@@ -83,9 +84,9 @@ export function inOneRegion(layout: Layout): boolean {
 export function raisedTo(count: number): Rule {
   return {
     prose: "searched",
-    names: ["wanted"],
+    names: ["initial count"],
     write: (wanted) =>
-      `the least number from ${wanted} on that keeps free what is to be kept free of each limit that more of them mend`,
+      `smallest count (at least ${wanted}) that preserves headroom on every limit that scaling out relieves`,
     apply: () => count
   };
 }
@@ -98,7 +99,7 @@ export function manage(context: Context, advice?: Advice, raise?: number): Place
   const clusters =
     raise === undefined
       ? wanted
-      : figure("Management clusters, raised by a limit", "clusters", raisedTo(raise), wanted);
+      : figure("Management clusters required to stay within limits", "clusters", raisedTo(raise), wanted);
   return {
     layout,
     clusters,
@@ -111,20 +112,25 @@ export function manage(context: Context, advice?: Advice, raise?: number): Place
 function countManagementClusters(layout: Layout, advice: Advice | undefined, context: Context): Value {
   const {input} = context;
   if (layout === "single" || layout === "sharded")
-    return fromScenario("layout", `One management cluster, as layout ${layout} says`, "clusters", 1);
+    return fromScenario("layout", `One management cluster (${upperFirst(layout)} layout)`, "clusters", 1);
   const wanted = wantedManagementClusters(advice, context);
   if (always((count, clusters) => count <= clusters, wanted, input("clusters"))) return wanted;
-  return figure("Management clusters, never more than workload clusters", "clusters")`
+  return figure("Management clusters, capped at the workload cluster count", "clusters")`
     min(${wanted}, ${input("clusters")})`;
 }
 
 function wantedManagementClusters(advice: Advice | undefined, context: Context): Value {
   const {managementClusters, regions, upgradeFirst} = context.scenario;
   if (managementClusters !== "auto")
-    return fromScenario("managementClusters", "Management clusters, as set", "clusters", managementClusters);
+    return fromScenario("managementClusters", "Management clusters (your setting)", "clusters", managementClusters);
   const places =
     regions.length < 2 && takesTwo(context)
-      ? fromScenario(upgradeFirst === "part" ? "upgradeFirst" : "outageMinutes", "More than one", "clusters", 2)
+      ? fromScenario(
+          upgradeFirst === "part" ? "upgradeFirst" : "outageMinutes",
+          "At least two management clusters required",
+          "clusters",
+          2
+        )
       : fromScenario("regions", "Number of regions", "regions", regions.length);
   const wanted = figure("Management clusters", "clusters");
   return advice ? wanted`max(${places}, ${advice.counts[0]}, ${advice.counts[1]})` : wanted`${places}`;
@@ -148,7 +154,7 @@ function placed(layout: Layout, clusters: Value, context: Context): ManagedRegio
   const isSpread = !inOneRegion(layout);
   const managers = isSpread ? choose((count) => seatsIn(count, regions), clusters) : [1];
   const shares = sharesOf(regions);
-  const none = fromScenario("layout", "No management cluster outside of the first region", "clusters", 0);
+  const none = fromScenario("layout", "No management clusters outside the first region", "clusters", 0);
   const seats = (name: string, index: number) =>
     figure(`Management clusters in ${name}`, "clusters", regionSeats(index), clusters, ...shares);
   return loadsIn(context).map(({name, ...load}, index) => ({
@@ -173,7 +179,7 @@ export function regionLoads(regions: Scenario["regions"], fleet: PartLoad): Regi
       workloadClusters: seats("Workload clusters", "clusters", fleet.clusters, shares, index),
       machines: settled.includes(index)
         ? seats("Machines", "machines", fleet.machines, settledShares, settled.indexOf(index))
-        : fromScenario("clusters", `No cluster and so no machine in ${name}`, "machines", 0)
+        : fromScenario("clusters", `No clusters or machines in ${name}`, "machines", 0)
     };
   });
 }
@@ -184,7 +190,7 @@ const loadsIn = once(({scenario, input}: Context) =>
 );
 
 function sharesOf(regions: Scenario["regions"]): Value[] {
-  return regions.map(({name, share}) => fromScenario("regions", `Share of ${name}`, "", share));
+  return regions.map(({name, share}) => fromScenario("regions", `Fleet share in ${name}`, "", share));
 }
 
 function seatsIn(house: number, regions: Scenario["regions"]): readonly number[] {
@@ -199,7 +205,7 @@ function managerOf(index: number, managers: readonly number[]): number {
 
 function countShards(layout: Layout, {scenario: {shards}, rule, input}: Context): Value {
   if (layout !== "sharded") return fromScenario("layout", "Not sharded", "shards", 1);
-  if (shards !== "auto") return fromScenario("shards", "Namespace shards, as set", "shards", shards);
+  if (shards !== "auto") return fromScenario("shards", "Namespace shards (your setting)", "shards", shards);
   return figure("Namespace shards", "shards", ceilingOfRatio, input("clusters"), rule("clusters-per-shard"));
 }
 
@@ -220,8 +226,8 @@ export function partsOf({regions, environments}: Pick<Placement, "regions" | "en
       return {
         id,
         region: region.name,
-        clusters: part(`Workload clusters of ${id}`, "clusters", clusters),
-        machines: part(`Machines of ${id}`, "machines", machines)
+        clusters: part(`Workload clusters managed by ${id}`, "clusters", clusters),
+        machines: part(`Machines managed by ${id}`, "machines", machines)
       };
     });
   };
@@ -262,7 +268,7 @@ export const isManaged = ({controlPlaneMachines}: {readonly controlPlaneMachines
 export function managedClusters(scenario: Scenario): Value {
   const {classes, clusters, hostedControlPlanes} = scenario;
   const none = (field: "hostedControlPlanes" | "controlPlaneMachines" | "classes") =>
-    fromScenario(field, "No control plane is the cloud's", "clusters", 0);
+    fromScenario(field, "No cloud-managed control planes", "clusters", 0);
   if (hostedControlPlanes !== "managed") return none("hostedControlPlanes");
   if (!classes.length)
     return isManaged(scenario)
@@ -270,7 +276,7 @@ export function managedClusters(scenario: Scenario): Value {
       : none("controlPlaneMachines");
   const managed = classes
     .filter(isManaged)
-    .map((each) => fromScenario("classes", `Clusters of class ${each.name}`, "clusters", each.clusters));
+    .map((each) => fromScenario("classes", `Clusters in profile ${each.name}`, "clusters", each.clusters));
   if (managed.length < 2) return managed[0] ?? none("classes");
   return figure("Clusters with a managed control plane", "clusters", sum, ...managed);
 }
@@ -280,6 +286,6 @@ export function managedInRegions(clusters: Value, regions: Scenario["regions"]):
   if (regions.length < 2) return [clusters];
   const shares = sharesOf(regions);
   return regions.map(({name}, index) =>
-    figure(`Managed clusters in ${name}`, "clusters", regionSeats(index), clusters, ...shares)
+    figure(`Clusters with a managed control plane in ${name}`, "clusters", regionSeats(index), clusters, ...shares)
   );
 }

@@ -87,9 +87,9 @@ function syncOf({components}: Platform, sites: readonly Site[], context: Context
   if (!each) return null;
   const clusters = mostOf("clusters", sites);
   const minutes = (id: string) =>
-    estimateOf(figure("Time to sync all applications", "min")`
-      {seconds each}${estimateIn("rollout/constants.csv", context.catalog.rolloutConstants, id)}
-      × {applications of a cluster}${each} × {clusters}${clusters} / 60`);
+    estimateOf(figure("Sync time for all applications", "min")`
+      {seconds per application}${estimateIn("rollout/constants.csv", context.catalog.rolloutConstants, id)}
+      × {applications per cluster}${each} × {clusters}${clusters} / 60`);
   return {byDefault: minutes("argo-sync"), tuned: minutes("argo-sync-tuned")};
 }
 
@@ -99,11 +99,11 @@ function minimumOf({row}: Platform, sites: readonly Site[], context: Context): P
   if (row.vcpu !== null) return {...amountOf((key) => fromTable(PLATFORMS, row, key)), source};
   if (row.sizedBy !== "sizes") return null;
   const size = makerSizes(row.id, {clusters: mostOf("clusters", sites), machines: mostOf("machines", sites)}, context);
-  return {...amountBy<Value>(`of ${row.label}`, product, size.nodes, size), source};
+  return {...amountBy<Value>(`${row.label} vendor minimum`, product, size.nodes, size), source};
 }
 
 const mostOf = (key: "clusters" | "machines", sites: readonly Site[]) =>
-  figure(`Most ${key} of a management cluster`, key, largest, ...sites.map(({demand}) => demand[key]));
+  figure(`Max. ${key} per management cluster`, key, largest, ...sites.map(({demand}) => demand[key]));
 
 /** Management clusters of different environments need not run the same. */
 function inAll(each: readonly {readonly id: string; readonly parts: readonly PlatformPart[]}[]) {
@@ -114,7 +114,7 @@ function inAll(each: readonly {readonly id: string; readonly parts: readonly Pla
     const {part} = alike[0] as (typeof all)[number];
     const total = (key: AmountKey) => {
       const terms = alike.map(({place, part}) => placedAt(place, part[key]));
-      return sumValues(`${amountWords[key]} of ${part.name} in all`, amountUnits[key], terms);
+      return sumValues(`${part.name}: total ${amountWords[key]}`, amountUnits[key], terms);
     };
     return {...part, ...amountOf(total)};
   });
@@ -186,31 +186,31 @@ function nodesOf(rows: Site["rows"]): Range<Value> {
 function apiServers({demand, rows, context}: Scene): Amount<Term> {
   const {rule} = context;
   const servers = nodesOf(rows.filter(isServer));
-  const requests = figure("CPU that all API servers ask for", "cores", product, servers, rule("api-server-request"));
+  const requests = figure("Total API server CPU requests", "cores", product, servers, rule("api-server-request"));
   return {
-    vcpu: figure("CPU of all API servers", "cores", largest, requests, demand.apiServerCores),
-    memoryGiB: figure("Memory of all API servers", "GiB")`
-      ({replicas}${servers} × {each}${demand.apiServerMemoryGB}) GB in GiB`
+    vcpu: figure("Total API server CPU", "cores", largest, requests, demand.apiServerCores),
+    memoryGiB: figure("Total API server memory", "GiB")`
+      ({replicas}${servers} × {memory per replica}${demand.apiServerMemoryGB}) GB in GiB`
   };
 }
 
 const isServer = ({role}: Site["rows"][number]) => role === "control-plane";
 
-const onAll = (name: string, nodes: Term, each: Amount<Term>) => amountBy(`of ${name}`, product, nodes, each);
+const onAll = (name: string, nodes: Term, each: Amount<Term>) => amountBy(name, product, nodes, each);
 
 function etcdMembers({demand, rows, context}: Scene): Amount<Term> {
   const each: Amount<Term> = {vcpu: context.rule("etcd-request"), memoryGiB: demand.etcdMemoryGiB};
   const members = rows.filter(({hostsEtcd}) => hostsEtcd);
-  return onAll("all etcd members", nodesOf(members), each);
+  return onAll("All etcd members", nodesOf(members), each);
 }
 
 /** Controller manager and scheduler, whose memory nobody asks for. */
 function otherServers({rows, context}: Scene): Amount<Term> {
   const each = {
     vcpu: context.rule("control-plane-request"),
-    memoryGiB: fromScenario("platform", "Memory that they ask for", "GiB", 0)
+    memoryGiB: fromScenario("platform", "Memory request (none set)", "GiB", 0)
   };
-  return onAll("controller managers and schedulers", nodesOf(rows.filter(isServer)), each);
+  return onAll("Controller managers and schedulers", nodesOf(rows.filter(isServer)), each);
 }
 
 function onNodes(one: Component, {demand, rows, context}: Scene): Amount<Term> {
@@ -228,9 +228,9 @@ function makersPart(others: readonly PlatformPart[], {demand, platform, context}
   const all = isMeasured ? measuredUse(row.id, demand, context) : makersUse(row.id, demand, context);
   const inside = others.filter(isInside);
   const left = amountOf((key) => {
-    const [label, unit] = [`${amountWords[key]} of ${row.label}`, amountUnits[key]];
+    const [label, unit] = [`${row.label}: ${amountWords[key]}`, amountUnits[key]];
     const values = inside.map((one) => one[key].plan);
-    const known = sumValues(`${label}: what is known of it`, unit, values);
+    const known = sumValues(`${label} already listed for other components`, unit, values);
     return figure(label, unit, differenceOf, all[key], known);
   });
   const {id, label: name, source} = row;

@@ -73,14 +73,14 @@ function withComponents({scenario, catalog}: Context) {
     prometheus: onHub.find(({row}) => row.standsFor === "prometheus"),
     onNodes,
     /** What the components ask for that no fleet makes larger, and what those on each node do. */
-    fixed: total(`that components of ${row.label} ask for`, steady),
-    eachNode: total("on each node", onNodes),
-    storageGB: figure("Volumes of the platform", "GB", sum, ...volumes)
+    fixed: total(`${row.label} fixed requests`, steady),
+    eachNode: total("Per-node overhead", onNodes),
+    storageGB: figure("Platform volumes", "GB", sum, ...volumes)
   };
 }
 
 function countOf(id: string, count: number | undefined): Value | undefined {
-  return count === undefined || count === 1 ? undefined : fromScenario("components", `Number of ${id}`, "", count);
+  return count === undefined || count === 1 ? undefined : fromScenario("components", `Instances of ${id}`, "", count);
 }
 
 function grows({row, watchers}: Component): boolean {
@@ -103,7 +103,7 @@ export function ownRequest({row, count}: Component): Amount {
 
 type HubLoad = ClusterLoad & {readonly objects: Estimate<Value>};
 
-const grownBy = formula("{its own} + {for each cluster} × {clusters}[ + {for each object} × {objects}]");
+const grownBy = formula("{base request} + {request per cluster} × {clusters}[ + {request per object} × {objects}]");
 
 export function requestOf(one: Component, load: HubLoad, context: Context): Amount {
   const {row, count} = one;
@@ -116,12 +116,12 @@ export function requestOf(one: Component, load: HubLoad, context: Context): Amou
     const replicas =
       row.replicasFrom === null || objects === undefined
         ? cell(own)
-        : figure(`${amountWords[key]} of its replicas`, amountUnits[key])`
-          {of three}${cell(own)} × (1 + 2 × min(1, {objects}${objects}
-          / {for all three}${fromTable(COMPONENTS, row, "replicasFrom")})) / 3`;
+        : figure(`${row.label}: base ${amountWords[key]} for all replicas`, amountUnits[key])`
+          {request for 3 replicas}${cell(own)} × (1 + 2 × min(1, {objects}${objects}
+          / {object threshold for 3 replicas}${fromTable(COMPONENTS, row, "replicasFrom")})) / 3`;
     const forObject = key === "memoryGiB" ? memoryOfObject(row.id, cell(perObject), context) : cell(perObject);
     const terms = [replicas, cell(perCluster), load.clusters, ...(objects === undefined ? [] : [forObject, objects])];
-    const each = figure(`${amountWords[key]} of ${row.label}`, amountUnits[key], grownBy, ...terms);
+    const each = figure(`${row.label}: ${amountWords[key]}`, amountUnits[key], grownBy, ...terms);
     return times(count, each, row, amountUnits[key]);
   });
 }
@@ -135,7 +135,10 @@ function memoryOfObject(id: string, measured: Value, context: Context): Value {
   const [here, there] = isGitops(id)
     ? [context.input("objectsPerApplication"), context.rule("application-objects")]
     : [givenOf(own, "meanKB", "kB", context), fromTable(TENANTS, own, "meanKB")];
-  return figure("Memory for each object", "GiB")`{measured}${measured} × {its size}${here} / {size there}${there}`;
+  return figure(
+    "Memory per object",
+    "GiB"
+  )`{benchmarked memory}${measured} × {object size}${here} / {benchmarked object size}${there}`;
 }
 
 /** Hosted control planes have about as many Secrets as pods. */
@@ -152,7 +155,7 @@ function withCaches(one: Component, load: HubLoad, context: Context, level: Leve
   const {row, count, watchers} = one;
   const kB = watchers.flatMap((pod) => [fromTable("platform/watchers.csv", pod, level), watchedBy(pod, load, context)]);
   const own = fromTable(COMPONENTS, row, "memoryGiB");
-  const each = figure(`Memory of ${row.label}`, "GiB", memoryWithCaches, own, ...kB);
+  const each = figure(`${row.label}: memory`, "GiB", memoryWithCaches, own, ...kB);
   return {vcpu: ownRequest(one).vcpu, memoryGiB: times(count, each, row, "GiB")};
 }
 
@@ -163,7 +166,7 @@ export function requestRange(one: Component, load: HubLoad, context: Context): A
   const at = (level: Level, end: "timesLow" | "timesHigh") =>
     one.watchers.length
       ? withCaches(one, load, context, level)
-      : amountBy<Value>(`of ${label}`, product, fromTable(COMPONENTS, one.row, end), likely);
+      : amountBy<Value>(label, product, fromTable(COMPONENTS, one.row, end), likely);
   const [low, high] = [at("low", "timesLow"), at("high", "timesHigh")];
   return amountOf((key) => ({low: low[key], likely: likely[key], high: high[key]}));
 }
@@ -175,8 +178,7 @@ export function requestRange(one: Component, load: HubLoad, context: Context): A
 export function objectsPerCluster(id: string, context: Context): Value | null {
   const {scenario, input} = context;
   const own = scenario.tenants[id];
-  if (own !== undefined)
-    return own > 0 ? fromScenario("tenants", `Objects of ${id} per cluster`, "objects", own) : null;
+  if (own !== undefined) return own > 0 ? fromScenario("tenants", `Objects per cluster (${id})`, "objects", own) : null;
   const isThere = isGitops(id) && platformOf(context).components.some(({row}) => row.id === id);
   return isThere && scenario.applicationsPerCluster > 0 ? input("applicationsPerCluster") : null;
 }
@@ -190,7 +192,7 @@ export function objectsOn({id, label}: ComponentRow, clusters: Value, context: C
 export function platformRequests(platform: Platform, load: HubLoad, context: Context): Amount {
   const growing = platform.components.filter(grows).map((one) => requestOf(one, load, context));
   if (!growing.length) return platform.fixed;
-  return amountBy<Value>(`that ${platform.row.label} asks for`, sum, platform.fixed, ...growing);
+  return amountBy<Value>(`${platform.row.label} requests`, sum, platform.fixed, ...growing);
 }
 
 /** The same for nodes that carry others as well, and not less than what the maker's workers carry with one lost. */
@@ -200,12 +202,12 @@ export function roomForPlatform(load: HubLoad, context: Context): Amount | undef
   if (!platform.components.length) return undefined;
   const [requests, usual] = [platformRequests(platform, load, context), usualWorker(context)];
   return amountOf((key) => {
-    const size = (what: string) => figure(`${amountWords[key]} for ${row.label}${what}`, amountUnits[key]);
-    const asked = size(", with room")`
-      {carried}${requests[key]} / (1 − {kept free in %}${context.input("headroomPercent")} %)`;
+    const size = (what: string) => figure(`${row.label}: ${amountWords[key]}${what}`, amountUnits[key]);
+    const asked = size(" including headroom")`
+      {requests}${requests[key]} / (1 − {headroom}${context.input("headroomPercent")}%)`;
     if (row.workers === null) return asked;
     const workers = fromTable(PLATFORMS, row, "workers");
-    const least = size(" by its maker")`({nodes}${workers} − 1) × {each}${usual[key]}`;
+    const least = size(" at the vendor minimum")`({nodes}${workers} − 1) × {node size}${usual[key]}`;
     return size("")`max(${asked}, ${least})`;
   });
 }
@@ -223,14 +225,18 @@ export function tenantDemandOf(load: ClusterLoad, context: Context) {
     found.length ? sumValues(label, unit, found.map(of)) : nothing(label, unit);
   const native = hosted === null ? null : hostedObjects(hosted, context);
   return {
-    customResources: total("Objects of other tenants", "objects", ({objects}) => objects),
-    customMB: total("Size of other tenants' objects", "MB", ({megabytes}) => megabytes),
-    nativeObjects: native?.objects ?? nothing("Objects of hosted control planes", "objects"),
-    nativeMB: native?.megabytes ?? nothing("Size of hosted control planes' objects", "MB"),
-    crds: total("Definitions of other tenants", "definitions", ({crds}) => crds),
-    watchers: total("Watches of other tenants", "watches", ({watchers}) => watchers),
-    writesPerSecond: total("Writes of other tenants", "writes/s", ({writesPerSecond}) => writesPerSecond),
-    writtenMBPerSecond: total("Size of other tenants' writes", "MB/s", ({writtenMBPerSecond}) => writtenMBPerSecond)
+    customResources: total("Objects from other operators", "objects", ({objects}) => objects),
+    customMB: total("Size of other operators' objects", "MB", ({megabytes}) => megabytes),
+    nativeObjects: native?.objects ?? nothing("Hosted control plane objects", "objects"),
+    nativeMB: native?.megabytes ?? nothing("Size of hosted control plane objects", "MB"),
+    crds: total("CRDs from other operators", "definitions", ({crds}) => crds),
+    watchers: total("Watches from other operators", "watches", ({watchers}) => watchers),
+    writesPerSecond: total("Writes from other operators", "writes/s", ({writesPerSecond}) => writesPerSecond),
+    writtenMBPerSecond: total(
+      "Write throughput of other operators",
+      "MB/s",
+      ({writtenMBPerSecond}) => writtenMBPerSecond
+    )
   };
 }
 
@@ -249,7 +255,7 @@ type Tenant = ReturnType<typeof tenantOf>;
 const hourlyWrites = formulaOf(
   (object, objects, cluster, clusters) =>
     `${cluster === undefined ? `${object} × ${objects}` : `(${object} × ${objects} + ${cluster} × ${clusters})`} / 3600`,
-  ["for each object", "objects", "for each cluster", "clusters"]
+  ["hourly writes per object", "objects", "hourly writes per cluster", "clusters"]
 );
 
 /** A tenant with the objects the scenario gives it, and the rest by its row, or as set for one's own operators. */
@@ -271,12 +277,14 @@ function tenantOf(id: (typeof tenantIds)[number], each: Value, clusters: Value, 
     watchers: figure(`${label} watches`, "watches", productOf, watches, clusters),
     writesPerSecond: figure(`${label} writes`, "writes/s", hourlyWrites, writes, objects, forEach, clusters),
     // of objects that are written anew, etcd keeps what stood there before until it compacts
-    writtenMBPerSecond: figure(`Size of ${label} writes`, "MB/s", hourlyWrites, writes, megabytes)
+    writtenMBPerSecond: figure(`${label} write throughput`, "MB/s", hourlyWrites, writes, megabytes)
   };
 }
+
+const tenantColumnLabels = {meanKB: "average object size", crds: "CRDs", watchers: "watches per cluster"} as const;
 
 function givenOf(row: TenantRow, column: "meanKB" | "crds" | "watchers", unit: string, {scenario}: Context): Value {
   const own = row.id === "own" ? scenario.ownTenant[column] : undefined;
   if (own === undefined) return fromTable(TENANTS, row, column);
-  return fromScenario("ownTenant", `${row.label}: ${column}`, unit, own);
+  return fromScenario("ownTenant", `${row.label}: ${tenantColumnLabels[column]}`, unit, own);
 }

@@ -17,25 +17,34 @@ import {platformIdOf} from "./platform.js";
  */
 export function recoveryMinutes(largest: DemandValues, lost: number, left: number, context: Context): Estimate<Value> {
   const {catalog, input} = context;
-  const minutes = figure("Time to restore and take over", "min")`
-    ${minutesToRestore("Time to restore", largest.objects.likely, context)}
+  const minutes = figure("Restore and initial reconciliation time", "min")`
+    ${minutesToRestore("Restore time", largest.objects.likely, context)}
     + ${takeoverSeconds(largest, context)} / 60`;
-  const all = sumValues("Time to restore all", "min", [minutes, ...platformMinutes(largest, context)]);
+  const all = sumValues("Recovery time per management cluster", "min", [minutes, ...platformMinutes(largest, context)]);
   const count = (label: string, value: number) => fromScenario("managementClusters", label, "clusters", value);
   const restored = left
-    ? figure("Time to restore what was lost", "min")`
-      {minutes}${all} × ceil({lost}${count("Management clusters lost", lost)} / {left}${count("Management clusters left", left)})`
-    : sumValues("Time to build and restore", "min", [layoutConstant("build-management-cluster", catalog), all]);
-  return sumValues("Time to react and restore", "min", [input("reactionMinutes"), restored]);
+    ? figure("Recovery time for all failed management clusters", "min")`
+      {minutes per management cluster}${all}
+      × ceil({failed}${count("Failed management clusters", lost)}
+      / {surviving}${count("Surviving management clusters", left)})`
+    : sumValues("Rebuild and recovery time", "min", [layoutConstant("build-management-cluster", catalog), all]);
+  return sumValues("RTO (response and recovery time)", "min", [input("reactionMinutes"), restored]);
 }
 
 /** From the first resync on, what has been taken over asks for the managers too. */
-export const takeoverTime = formula("{seconds} + {for resyncs} × max(0, {seconds} − {sync period in min} × 60)");
+export const takeoverTime = formula(
+  "{reconcile seconds} + {resync overhead} × max(0, {reconcile seconds} − {sync period in minutes} × 60)"
+);
 
 function takeoverSeconds(load: DemandValues, context: Context): Estimate<Value> {
-  const work = toCreate({label: "Work of taking all over", unit: "s"}, "takeover-seconds", load, context);
+  const work = toCreate(
+    {label: "Time to reconcile all restored objects", unit: "s"},
+    "takeover-seconds",
+    load,
+    context
+  );
   const resyncs = [context.constant("takeover-resyncs"), context.input("syncPeriodMin")];
-  return figure("Time until the managers have taken all over", "s", takeoverTime, work, ...resyncs);
+  return figure("Initial reconciliation time, including resyncs", "s", takeoverTime, work, ...resyncs);
 }
 
 /** Whether the platform has a backup of its own beside that of Cluster API, of whose restores there are reports. */
@@ -45,9 +54,10 @@ export const restoresItself = ({scenario, catalog}: Pick<Context, "scenario" | "
 function platformMinutes({clusters}: DemandValues, context: Context): Estimate<Value>[] {
   if (!restoresItself(context)) return [];
   const constant = (id: string) => layoutConstant(`${platformIdOf(context.scenario)}-${id}`, context.catalog);
-  const objects = figure("Objects of the platform", "objects")`
-    {of its own}${constant("objects")} + {for each cluster}${constant("objects-per-cluster")} × {clusters}${clusters}`;
-  const restoring = minutesToRestore("Time to restore the platform's objects", objects, context);
+  const objects = figure("Platform objects", "objects")`
+    {base objects}${constant("objects")} + {objects per cluster}${constant("objects-per-cluster")}
+    × {clusters}${clusters}`;
+  const restoring = minutesToRestore("Platform restore time", objects, context);
   return [restoring, constant("reconnect")];
 }
 
@@ -56,8 +66,9 @@ function minutesToRestore(label: string, objects: Term, {scenario, catalog}: Con
   const constant = (id: string) => layoutConstant(id, catalog);
   const qps = fromTable("layouts/clusterctl.csv", clusterctlLimit(scenario.capiVersion, catalog), "qps");
   return estimateOf(figure(label, "min")`
-    {objects}${objects} × {calls for each}${constant("restore-calls")} × max({share of the limit}${constant("move-limit-holds")}
-    × 1,000 / {calls/s}${qps}, {ms for a call}${constant("call-ms")}) / 60,000`);
+    {objects}${objects} × {calls per object}${constant("restore-calls")}
+    × max({throttling factor}${constant("move-limit-holds")}
+    × 1,000 / {client QPS limit}${qps}, {ms per call}${constant("call-ms")}) / 60,000`);
 }
 
 /** The client limit of clusterctl at a minor version, which stands for its newest patch. */

@@ -30,9 +30,9 @@ interface NextStep {
 export function carriedClusters(count: number): Rule {
   return {
     prose: "searched",
-    names: ["clusters", "machines", "kept free in %"],
+    names: ["clusters", "machines", "headroom"],
     write: (clusters, machines, free) =>
-      `the most clusters, with machines for each as ${machines} for ${clusters}, that leave ${free} % of every limit free`,
+      `largest cluster count that leaves ${free}% of every limit unused, at the current machines per cluster (${machines} / ${clusters})`,
     apply: () => count
   };
 }
@@ -52,13 +52,18 @@ export function roomOf(planned: ManagedFleet): RoomToGrow {
       clusters: () => {
         const rule = carriedClusters(search().clusters);
         const fleet = [input("clusters"), input("machines"), input("headroomPercent")];
-        return figure("Workload clusters that these management clusters carry", "clusters", rule, ...fleet);
+        return figure("Capacity in workload clusters", "clusters", rule, ...fleet);
       },
       next: () => {
         const found = search().next();
         if (!found) return null;
         const rule = raisedTo(found.managementClusters);
-        const taken = figure("Management clusters for one cluster more", "clusters", rule, management.clusters);
+        const taken = figure(
+          "Management clusters required once capacity is exceeded",
+          "clusters",
+          rule,
+          management.clusters
+        );
         return {managementClusters: taken, limit: found.limit};
       }
     }
