@@ -43,7 +43,7 @@ export function configRuleRow({tables}: WithRules, id: string) {
 /** @throws Error that names a script or manifest that data/ does not have */
 export function fileIn<T>(files: Readonly<Record<string, T>>, path: string): T {
   const file = files[path];
-  if (file === undefined) throw new Error(`${path}: is no file of data/scripts or data/manifests`);
+  if (file === undefined) throw new Error(`${path}: not found in data/scripts or data/manifests`);
   return file;
 }
 

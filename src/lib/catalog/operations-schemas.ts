@@ -98,7 +98,7 @@ export type ProviderLimitRow = z.infer<typeof providerLimitRow>;
 export const prometheusQueryRow = sourcedRow({
   group: text,
   label: text,
-  query: text.refine((query) => !query.includes("'"), "must be without single quotes, which end it in a shell"),
+  query: text.refine((query) => !query.includes("'"), "must not contain single quotes, which break shell quoting"),
   unit: text,
   divisor: quantity,
   /** How an answer of several values becomes one: the most, the least, or all together. */

@@ -22,7 +22,7 @@ export const sourceRow = z.strictObject({
   provider,
   title: text,
   publisher: text,
-  url: orNull(z.url({error: "must be an address"})),
+  url: orNull(z.url({error: "must be a URL such as https://example.com"})),
   date: orNull(date),
   read: date,
   kind: oneOf(kinds),
@@ -156,7 +156,7 @@ export const notIncludedRow = z.strictObject({id: text, item: text, why: text});
 
 /** A place where a source is wrong, contradicts another, or names something that does not exist. */
 export const correctionRow = z.strictObject({
-  id: text.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, "must be a short name in lower case with hyphens"),
+  id: text.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, "must be a short, lowercase, hyphenated name such as eks-100-nodes"),
   title: text,
   kind: oneOf(["arithmetic", "rounding", "missing", "scope", "contradiction", "flag", "metric", "manifest"]),
   sources: z.array(text).min(1, "must name at least one source"),
@@ -167,7 +167,7 @@ export const correctionRow = z.strictObject({
   evidenceSources: z.array(text).min(1, "must name at least one source"),
   matters: text.regex(
     new RegExp(`^(${pages.join("|")})(#[a-z0-9-]+)?$`),
-    "must be a page of the workbook, with or without an anchor"
+    "must be a site page with an optional anchor, such as targets#etcd"
   )
 });
 

@@ -19,7 +19,7 @@ export function hasReached(version: string, from: string): boolean {
 
 function numbersOf(version: string): [number, number, number] {
   const match = /^v(\d+)\.(\d+)(?:\.(\d+))?$/.exec(version);
-  if (!match) throw new Error(`${version}: is not a version such as v1.13 or v1.13.0`);
+  if (!match) throw new Error(`${version}: must be a version such as v1.13 or v1.13.0`);
   const [, major, minor, patch = "0"] = match;
   return [Number(major), Number(minor), Number(patch)];
 }

@@ -37,13 +37,13 @@ export const tierIds = ["small", "medium", "large", "xl", "extreme"] as const;
 export const tierGroups = [
   {id: "control-plane", name: "Control plane", roles: ["control-plane"]},
   {id: "etcd", name: "Dedicated etcd", roles: ["etcd"]},
-  {id: "observability", name: "Observability workers", roles: ["observability"]},
-  {id: "controllers", name: "Controller workers", roles: ["controllers"]},
+  {id: "observability", name: "Observability", roles: ["observability"]},
+  {id: "controllers", name: "Controllers", roles: ["controllers"]},
   {id: "platform", name: "Platform workers", roles: ["platform"]},
   {id: "hosted-control-planes", name: "Hosted control planes", roles: ["hosted-control-planes"]},
   {
     id: "fleet",
-    name: "Fleet and federation control",
+    name: "Fleet controller",
     roles: ["fleet-control-plane", "fleet-workers", "federation-controller"]
   },
   {
@@ -62,33 +62,56 @@ export const tierGroups = [
   {id: "object-storage", name: "Object storage", roles: ["object-storage"]}
 ] as const;
 export const roles = tierGroups.flatMap((tier): readonly Role[] => tier.roles);
-export const roleName = (role: Role) => role.replaceAll("-", " ");
+
+const roleNames: Readonly<Record<Role, string>> = {
+  "control-plane": "Control plane",
+  etcd: "Dedicated etcd",
+  observability: "Observability",
+  controllers: "Controllers",
+  platform: "Platform workers",
+  "hosted-control-planes": "Hosted control planes",
+  "fleet-control-plane": "Fleet control plane",
+  "fleet-workers": "Fleet workers",
+  "federation-controller": "Federation controller",
+  "central-observability": "Central observability",
+  "regional-observability": "Regional observability",
+  prometheus: "Prometheus",
+  "thanos-sidecar": "Thanos Sidecar",
+  "thanos-query": "Thanos Query",
+  "thanos-store": "Thanos Store",
+  "thanos-compactor": "Thanos Compactor",
+  "object-storage": "Object storage"
+};
+
+/** Returns the display name of a BOM role, capitalized for use as a label. */
+export const roleName = (role: Role): string => roleNames[role];
+
 export const billTables = ["small", "medium", "large", "xl", "fleet", "federated", "extreme"] as const;
 export const metricLabels = {
   "disk-class": "Disk class",
-  iops: "IOPS, concurrent",
-  "sequential-iops": "IOPS, sequential with fdatasync",
-  "fsync-p99": "WAL fsync, p99",
-  "backend-commit-p99": "Backend commit, p99",
+  iops: "Concurrent IOPS",
+  "sequential-iops": "Sequential IOPS (with fdatasync)",
+  "fsync-p99": "WAL fsync latency (p99)",
+  "backend-commit-p99": "Backend commit latency (p99)",
   "write-iops": "Write IOPS",
-  "write-throughput": "Written at the busiest",
-  "write-p99": "Write, p99",
+  "write-throughput": "Peak write throughput",
+  "write-p99": "Write latency (p99)",
   quota: "Database quota",
-  "quota-alarm": "Database size at which to raise an alarm",
+  "quota-alarm": "Database size alert threshold",
   compaction: "Compaction interval",
   "snapshot-count": "Snapshot count",
   heartbeat: "Heartbeat interval",
   election: "Election timeout",
-  network: "Network between members",
-  "max-wals": "WAL files kept",
-  "api-mutating-p99": "API calls, mutating, p99",
-  "api-read-p99": "API calls, reading one object, p99",
-  "api-list-p99": "API calls, reading a namespace or the cluster, p99",
-  "api-p99-alert": "API calls, alert on p99",
-  "max-requests-inflight": "Requests in flight",
-  "max-mutating-requests-inflight": "Mutating requests in flight",
-  "watch-cache-size of clusters": "Watch cache of Clusters",
-  "watch-cache-size of machines": "Watch cache of Machines",
+  network: "Bandwidth between members",
+  "max-wals": "Retained WAL files",
+  "api-mutating-p99": "Mutating API call latency (p99)",
+  "api-read-p99": "Single-object read latency (p99)",
+  "api-list-p99": "Namespace or cluster LIST latency (p99)",
+  "api-p99-alert": "API latency alert threshold (p99)",
+  "max-requests-inflight": "Max. in-flight requests",
+  "max-mutating-requests-inflight": "Max. in-flight mutating requests",
+  "watch-cache-size of clusters": "Watch cache size for Clusters",
+  "watch-cache-size of machines": "Watch cache size for Machines",
   "kube-api-qps": "Client QPS",
   "kube-api-burst": "Client burst",
   percentageOfNodesToScore: "Percentage of nodes to score"
@@ -127,20 +150,20 @@ export const workerKeepers = ["machine-deployments", "machine-pools", "pool-mach
 export const perLabels = {
   cluster: "cluster",
   machineDeployment: "MachineDeployment",
-  controlPlaneMachine: "control-plane machine",
+  controlPlaneMachine: "control plane machine",
   worker: "worker",
   machinePool: "machine pool",
   managedPool: "managed node pool",
-  poolMachine: "machine of a pool"
+  poolMachine: "pool machine"
 } as const;
 export const perUnits = idsOf(perLabels);
 /** A hard limit fails when passed, an advice is a published suggested maximum, a policy is one's own cap. */
 export const limitClasses = ["hard", "advice", "policy"] as const;
 export const managerNames = {
-  core: "Core manager",
-  kcp: "Control plane manager",
-  cabpk: "Bootstrap manager",
-  infrastructure: "Infrastructure manager"
+  core: "Core controller",
+  kcp: "Control plane controller",
+  cabpk: "Bootstrap controller",
+  infrastructure: "Infrastructure controller"
 } as const;
 export const managers = idsOf(managerNames);
 
@@ -148,7 +171,7 @@ export const managers = idsOf(managerNames);
 export const operatorNames = {
   ironic: "Ironic",
   bmo: "Bare Metal Operator",
-  ipam: "IP address manager",
+  ipam: "IPAM controller",
   kamaji: "Kamaji"
 } as const;
 export type OperatorId = keyof typeof operatorNames;
@@ -159,7 +182,7 @@ export type LimitClass = (typeof limitClasses)[number];
 export const limitClassWords: Readonly<Record<LimitClass, string>> = {
   hard: "hard limit",
   advice: "soft limit",
-  policy: "cap"
+  policy: "policy limit"
 };
 export type Manager = (typeof managers)[number];
 
@@ -192,7 +215,7 @@ interface Figure {
   readonly unit: string;
   /** What the fleet's figure is of those of its management clusters; null where the fleet has none. */
   readonly fleet: "sum" | "largest" | null;
-  readonly group: "Stored" | "API server" | "Controllers" | "Metrics" | "Infrastructure";
+  readonly group: "etcd" | "API server" | "Controllers" | "Metrics" | "Infrastructure";
 }
 
 const summed = (group: Figure["group"], label: string, unit: string) => ({group, label, unit, fleet: "sum"}) as const;
@@ -200,39 +223,39 @@ const single = (group: Figure["group"], label: string, unit: string) => ({group,
 
 /** MB, GB and TB are decimal, GiB and MiB binary. */
 export const demandFigures = {
-  objects: summed("Stored", "Objects", "objects"),
-  customResources: summed("Stored", "Custom resources", "objects"),
-  logicalMB: summed("Stored", "Logical size", "MB"),
-  etcdDbMB: summed("Stored", "etcd database", "MB"),
-  etcdCleanMB: summed("Stored", "etcd database after defragmentation", "MB"),
-  etcdQuotaGiB: single("Stored", "etcd quota", "GiB"),
-  etcdAlarmMB: single("Stored", "etcd alarm level", "MB"),
-  etcdMemoryGiB: single("Stored", "Memory of an etcd member", "GiB"),
-  steadyWritesPerSecond: summed("Stored", "Writes, steady", "writes/s"),
-  peakWritesPerSecond: summed("Stored", "Writes, in an upgrade", "writes/s"),
-  apiServerMemoryGB: summed("API server", "Memory of an API server", "GB"),
-  apiServerRestartMemoryGB: summed("API server", "Memory of an API server after a restart", "GB"),
-  apiServerCores: summed("API server", "CPU of all API servers", "cores"),
-  reconcilesPerSecond: summed("Controllers", "Reconciles", "reconciles/s"),
-  controllerQps: summed("Controllers", "API calls of the controllers", "calls/s"),
-  restartDrainMinutes: single("Controllers", "Time to catch up after a restart", "min"),
-  probesPerSecond: summed("Controllers", "Probes of workload clusters", "probes/s"),
+  objects: summed("etcd", "Objects", "objects"),
+  customResources: summed("etcd", "Custom resources", "objects"),
+  logicalMB: summed("etcd", "Logical data size", "MB"),
+  etcdDbMB: summed("etcd", "etcd database size", "MB"),
+  etcdCleanMB: summed("etcd", "etcd database size after defragmentation", "MB"),
+  etcdQuotaGiB: single("etcd", "etcd quota", "GiB"),
+  etcdAlarmMB: single("etcd", "Database size alert threshold", "MB"),
+  etcdMemoryGiB: single("etcd", "Memory per etcd member", "GiB"),
+  steadyWritesPerSecond: summed("etcd", "Steady-state write rate", "writes/s"),
+  peakWritesPerSecond: summed("etcd", "Write rate during an upgrade", "writes/s"),
+  apiServerMemoryGB: summed("API server", "Memory per API server", "GB"),
+  apiServerRestartMemoryGB: summed("API server", "Memory per API server after a restart", "GB"),
+  apiServerCores: summed("API server", "Total API server CPU", "cores"),
+  reconcilesPerSecond: summed("Controllers", "Reconcile rate", "reconciles/s"),
+  controllerQps: summed("Controllers", "Controller API call rate", "calls/s"),
+  restartDrainMinutes: single("Controllers", "Controller restart time", "min"),
+  probesPerSecond: summed("Controllers", "Workload cluster health probes", "probes/s"),
   workloadConnections: summed("Controllers", "Connections to workload clusters", "connections"),
-  controllerMemoryGiB: summed("Controllers", "Memory of the controllers", "GiB"),
-  controllerCores: summed("Controllers", "CPU of the controllers", "cores"),
-  shards: single("Controllers", "Namespace shards needed", "shards"),
-  capiSeries: summed("Metrics", "Series of Cluster API objects", "series"),
-  series: summed("Metrics", "Series in all", "series"),
-  stateMetricsMemoryGB: summed("Metrics", "Memory of kube-state-metrics", "GB"),
-  prometheusMemoryGB: summed("Metrics", "Memory of Prometheus, for all series", "GB"),
-  prometheusCores: summed("Metrics", "CPU of Prometheus, for all series", "cores"),
-  prometheusDiskGB: summed("Metrics", "Disk of Prometheus, for all series", "GB"),
-  objectStorageTB: summed("Metrics", "Object storage, all resolutions included", "TB"),
-  compactorDiskGB: {...single("Metrics", "Disk of the compactor", "GB"), fleet: "largest"},
-  prismVms: summed("Infrastructure", "Machines at the provider", "machines"),
-  createSeconds: single("Infrastructure", "Time to create a machine", "s"),
-  createdAtOnce: single("Infrastructure", "Machines created at once", "machines"),
-  provisioningHours: single("Infrastructure", "Time to create all machines", "h"),
+  controllerMemoryGiB: summed("Controllers", "Controller memory", "GiB"),
+  controllerCores: summed("Controllers", "Controller CPU", "cores"),
+  shards: single("Controllers", "Namespace shards required", "shards"),
+  capiSeries: summed("Metrics", "Series from Cluster API objects", "series"),
+  series: summed("Metrics", "Total series", "series"),
+  stateMetricsMemoryGB: summed("Metrics", "kube-state-metrics memory", "GB"),
+  prometheusMemoryGB: summed("Metrics", "Prometheus memory (all series)", "GB"),
+  prometheusCores: summed("Metrics", "Prometheus CPU (all series)", "cores"),
+  prometheusDiskGB: summed("Metrics", "Prometheus disk (all series)", "GB"),
+  objectStorageTB: summed("Metrics", "Object storage (all resolutions)", "TB"),
+  compactorDiskGB: {...single("Metrics", "Thanos Compactor disk", "GB"), fleet: "largest"},
+  prismVms: summed("Infrastructure", "Provisioned machines", "machines"),
+  createSeconds: single("Infrastructure", "Provisioning time per machine", "s"),
+  createdAtOnce: single("Infrastructure", "Provisioning concurrency", "machines"),
+  provisioningHours: single("Infrastructure", "Time to provision all machines", "h"),
   ipAddresses: summed("Infrastructure", "IP addresses", "addresses")
 } as const satisfies Record<string, Figure>;
 
