@@ -1,4 +1,4 @@
-name: in memory
+name: In-memory
 alsoCalled: [dev]
 rank: 98
 machinesOn: nothing
