@@ -19,7 +19,7 @@ export function workloadInput(): HTMLElement & {value: WorkloadInput} {
   const problems = opened.problems.map((problem) => html`<p role="alert">${problem}.</p>`);
   const root = Object.assign(
     html`<div><div class="fields">${boxes}</div>
-    <details><summary>Everything else that can be set</summary><div class="fields">${more}</div></details>${problems}</div>`,
+    <details><summary>Advanced settings</summary><div class="fields">${more}</div></details>${problems}</div>`,
     {value: opened.input}
   );
 

@@ -12,75 +12,75 @@ const percent = decimalFrom(0, 100, "%");
  */
 export const workloadFields = {
   nodes: field("cluster", "Nodes", wholeFrom(1, 100_000, "nodes"), "auto")`
-    Nodes of this cluster; auto takes the machines per cluster of the plan.`,
+    Nodes in this cluster. Auto uses the plan's average machines per cluster.`,
   pods: field("cluster", "Pods", wholeFrom(0, 10_000_000, "pods"), "auto")`
-    Pods of this cluster; auto takes 30 for each node, as at Kubernetes' thresholds.`,
-  cores: field("cluster", "Cores of a node", wholeFrom(1, 1_024, "cores"), 8)`
-    CPU cores of each node.`,
-  memory: field("cluster", "Memory of a node", wholeFrom(1, 32_768, "GiB"), 32)`
-    Memory of each node.`,
+    Pods in this cluster. Auto assumes 30 per node, the ratio in the Kubernetes scalability thresholds.`,
+  cores: field("cluster", "Cores per node", wholeFrom(1, 1_024, "cores"), 8)`
+    CPU cores per node.`,
+  memory: field("cluster", "Memory per node", wholeFrom(1, 32_768, "GiB"), 32)`
+    Memory per node.`,
   namespaces: field("cluster", "Namespaces", wholeFrom(1, 1_000_000, "namespaces"), "auto")`
-    Namespaces that the pods are spread over evenly; auto takes one for every 150 pods.`,
+    Pods are spread evenly across this many namespaces. Auto assumes one per 150 pods.`,
   services: field("cluster", "Services", wholeFrom(0, 1_000_000, "services"), "auto")`
-    Services of this cluster; auto takes one for every 15 pods.`,
-  requests: field("control-plane", "Requests to the API", decimalFrom(0, 10_000_000, "requests/s"), "auto")`
-    Requests a second to all API servers; auto takes 2 for each node.`,
-  cacheHit: field("control-plane", "Reads answered from memory", percent, 80)`
-    Share of the reads that the API servers answer from their cache.`,
-  churn: field("control-plane", "Pods that come or go", decimalFrom(0, 100_000, "pods/s"), "auto")`
-    Pods created or deleted a second; auto takes Kubernetes' 20 at 150,000 pods in proportion.`,
-  ownEventsEtcd: field("control-plane", "Events in an etcd of their own", {...toggle, unit: ""}, false)`
-    Whether events are kept apart from everything else.`,
-  schedulerCalls: field("scheduler", "Calls the scheduler may make", decimalFrom(1, 100_000, "calls/s"), 50)`
-    clientConnection.qps of KubeSchedulerConfiguration.`,
+    Services in this cluster. Auto assumes one per 15 pods.`,
+  requests: field("control-plane", "API request rate", decimalFrom(0, 10_000_000, "requests/s"), "auto")`
+    Requests per second across all API servers. Auto assumes 2 per node.`,
+  cacheHit: field("control-plane", "Cache hit rate", percent, 80)`
+    Percentage of reads that the API servers serve from cache.`,
+  churn: field("control-plane", "Pod churn", decimalFrom(0, 100_000, "pods/s"), "auto")`
+    Pods created or deleted per second. Auto scales the Kubernetes threshold of 20 per second at 150,000 pods.`,
+  ownEventsEtcd: field("control-plane", "Separate etcd for events", {...toggle, unit: ""}, false)`
+    Store events in a dedicated etcd cluster.`,
+  schedulerCalls: field("scheduler", "Scheduler QPS limit", decimalFrom(1, 100_000, "calls/s"), 50)`
+    The clientConnection.qps value in KubeSchedulerConfiguration.`,
   nodesToAdd: field("nodes", "Nodes to add", nodesChanged, 100)`
-    Nodes that a burst of pods needs.`,
+    Additional nodes required for a burst of pods.`,
   nodesToRemove: field("nodes", "Nodes to remove", nodesChanged, 10)`
-    Nodes that are no longer needed afterwards.`,
-  nodeMask: field("addresses", "Prefix of a node's range", wholeFrom(16, 30, ""), 24)`
-    Length of the prefix of the addresses of each node's pods: 24 holds 254 of them.`,
-  podRange: field("addresses", "Prefix of the range of all pods", wholeFrom(4, 30, ""), "auto")`
-    Length of the prefix of the addresses of all pods; auto takes the smallest range that holds every node.`,
-  maxPods: field("addresses", "Pods a node may have", wholeFrom(1, 2_000, "pods"), 110)`
-    maxPods of the kubelet.`,
+    Nodes that are no longer needed after the burst.`,
+  nodeMask: field("addresses", "Node CIDR mask size", wholeFrom(16, 30, ""), 24)`
+    Prefix length of each node's pod CIDR. A /24 provides 254 addresses.`,
+  podRange: field("addresses", "Cluster CIDR mask size", wholeFrom(4, 30, ""), "auto")`
+    Prefix length of the cluster's pod CIDR. Auto uses the smallest range that fits all nodes.`,
+  maxPods: field("addresses", "Max. pods per node", wholeFrom(1, 2_000, "pods"), 110)`
+    The kubelet's maxPods setting.`,
   dnsQueries: field("dns", "DNS queries", decimalFrom(0, 100_000_000, "queries/s"), "auto")`
-    Queries a second to the cluster's DNS; auto takes 0.2 for each pod.`,
+    Queries per second to the cluster DNS. Auto assumes 0.2 per pod.`,
   policies: field("policies", "Network policies", wholeFrom(0, 1_000_000, "policies"), "auto")`
-    Network policies of this cluster; auto takes one for every 150 pods.`,
+    Network policies in this cluster. Auto assumes one per 150 pods.`,
   volumes: field("volumes", "Volumes", wholeFrom(0, 10_000_000, "volumes"), "auto")`
-    Persistent volumes of this cluster; auto takes one for every 3 pods.`,
-  hpaReplicas: field("hpa", "Replicas now", replicas, 3)`
-    Replicas that run now.`,
-  hpaMetric: field("hpa", "Metric now", decimalFrom(0, 1_000_000_000, ""), 80)`
-    The metric now, as an average of the replicas, such as 80 % of the requested CPU.`,
-  hpaTarget: field("hpa", "Target of the metric", decimalFrom(0.001, 1_000_000_000, ""), 50)`
-    The target, in the unit of the metric.`,
-  hpaMin: field("hpa", "Least replicas", replicas, 2)`
-    minReplicas; above the most, the most holds.`,
-  hpaMax: field("hpa", "Most replicas", replicas, 10)`
-    maxReplicas.`,
-  hpaTolerance: field("hpa", "Tolerance", percent, 10)`
-    Nothing changes while metric over target is this near to 1.`,
-  scrapeInterval: field("metrics", "Scrapes of this cluster, every", decimalFrom(1, 3_600, "s"), 15)`
-    How often the Prometheus of this cluster scrapes.`,
-  retention: field("metrics", "Samples of this cluster kept for", decimalFrom(0.1, 3_650, "days"), 15)`
-    How long the Prometheus of this cluster keeps samples.`,
-  traced: field("tracing", "Requests traced", percent, 1)`
-    Share traced of the requests that are neither wrong nor slow.`,
-  errors: field("tracing", "Requests that fail", percent, 0.5)`
-    Share of the requests that fail; all of them are traced.`,
-  slow: field("tracing", "Requests above one second", percent, 0.5)`
-    Share of the requests that are slow; all of them are traced.`,
-  packedNow: field("cost", "Nodes are filled to", percent, 40)`
-    Requests of pods as a share of what the nodes have.`,
-  packedTarget: field("cost", "Nodes could be filled to", {...percent, min: 1}, 70)`
-    The same after bin packing; S004 aims at 70 % and more.`,
-  spotShare: field("cost", "Nodes that may be spot machines", percent, 30)`
-    Share of the nodes whose work may be interrupted.`,
-  spotSaving: field("cost", "A spot machine costs less by", percent, 70)`
-    What a spot machine costs less than another; S004 says 70 %.`,
+    Persistent volumes in this cluster. Auto assumes one per 3 pods.`,
+  hpaReplicas: field("hpa", "HPA current replicas", replicas, 3)`
+    Number of replicas currently running.`,
+  hpaMetric: field("hpa", "HPA current metric value", decimalFrom(0, 1_000_000_000, ""), 80)`
+    Current average across replicas, such as 80% of requested CPU.`,
+  hpaTarget: field("hpa", "HPA target metric value", decimalFrom(0.001, 1_000_000_000, ""), 50)`
+    Target value, in the same unit as the current value.`,
+  hpaMin: field("hpa", "HPA min. replicas", replicas, 2)`
+    The minReplicas setting. If it exceeds maxReplicas, maxReplicas applies.`,
+  hpaMax: field("hpa", "HPA max. replicas", replicas, 10)`
+    The maxReplicas setting.`,
+  hpaTolerance: field("hpa", "HPA tolerance", percent, 10)`
+    The HPA does not scale while the metric is within this percentage of its target.`,
+  scrapeInterval: field("metrics", "In-cluster scrape interval", decimalFrom(1, 3_600, "s"), 15)`
+    How often this cluster's Prometheus scrapes its targets.`,
+  retention: field("metrics", "In-cluster metrics retention", decimalFrom(0.1, 3_650, "days"), 15)`
+    How long this cluster's Prometheus retains samples.`,
+  traced: field("tracing", "Trace sampling rate", percent, 1)`
+    Percentage of fast, successful requests that are traced.`,
+  errors: field("tracing", "Error rate", percent, 0.5)`
+    Percentage of requests that fail. All failed requests are traced.`,
+  slow: field("tracing", "Slow request rate", percent, 0.5)`
+    Percentage of requests that take longer than one second. All slow requests are traced.`,
+  packedNow: field("cost", "Current node utilization", percent, 40)`
+    Pod requests as a percentage of node capacity.`,
+  packedTarget: field("cost", "Target node utilization", {...percent, min: 1}, 70)`
+    Utilization after bin packing. The orchestration scaling notes recommend at least 70%.`,
+  spotShare: field("cost", "Spot-eligible nodes", percent, 30)`
+    Percentage of nodes whose workloads tolerate interruption.`,
+  spotSaving: field("cost", "Spot discount", percent, 70)`
+    Savings on a spot instance compared with a regular instance. The orchestration scaling notes cite 70%.`,
   members: field("federation", "Member clusters", wholeFrom(1, 50_000, "clusters"), 100)`
-    Clusters like this one in a federation.`
+    Number of clusters of this size in a federation.`
 } satisfies Record<string, NumberField | SwitchField>;
 
 export type WorkloadKey = keyof typeof workloadFields;

@@ -43,11 +43,11 @@ export function figuresFor(scenario: Scenario, settings: WorkloadSettings, {cata
   const events = (label: string, term: string) =>
     settings.ownEventsEtcd ? fromScenario("w.ownEventsEtcd", label, "events", 0) : termOf(term);
   const given: Record<string, () => Term> = {
-    machines: () => fromScenario("machines", "Machines of the plan", "machines", scenario.machines),
-    clusters: () => fromScenario("clusters", "Workload clusters of the plan", "clusters", scenario.clusters),
-    noSpot: () => fromScenario("w.spotShare", "Spot machines, left out", "nodes", 0),
-    eventsOfPod: () => events("Events of a pod, in another etcd", "range:events-per-pod"),
-    eventsKept: () => events("Events in this etcd", "controlPlane.events"),
+    machines: () => fromScenario("machines", "Machines in the fleet", "machines", scenario.machines),
+    clusters: () => fromScenario("clusters", "Workload clusters in the fleet", "clusters", scenario.clusters),
+    noSpot: () => fromScenario("w.spotShare", "Spot instances (excluded)", "nodes", 0),
+    eventsOfPod: () => events("Events per pod (stored in a separate etcd)", "range:events-per-pod"),
+    eventsKept: () => events("Events in the main etcd", "controlPlane.events"),
     // an automatic range is as large as the nodes need, and ends where the two prefixes are too far apart
     mostNodes: () => figureOf(settings.podRange === "auto" ? "largestRange" : "addresses.ranges")
   };
@@ -69,7 +69,7 @@ export function figuresFor(scenario: Scenario, settings: WorkloadSettings, {cata
 
 function entryOf<T>(known: Readonly<Record<string, T>>, name: string): T {
   const entry = known[name];
-  if (entry === undefined) throw new Error(`${FIGURES}: ${name} is none of ${Object.keys(known).join(", ")}`);
+  if (entry === undefined) throw new Error(`${FIGURES}: ${name} is not one of ${Object.keys(known).join(", ")}`);
   return entry;
 }
 
@@ -92,9 +92,9 @@ const readFormula = once((text: string) => {
 /** Minutes at the default pace: up by twice as many or some pods each period, down at once after the window. */
 export const paceByDefault: Rule = {
   prose: "searched",
-  names: ["replicas", "wanted", "pods a period", "period in s", "window in min"],
+  names: ["current replicas", "desired replicas", "pods per period", "period in seconds", "stabilization window"],
   write: (replicas, wanted, pods, seconds, window) =>
-    `${wanted} < ${replicas} ? ${window} : periods of ${seconds} / 60 in which ${replicas} become ${wanted}, by twice as many or ${pods}`,
+    `${wanted} < ${replicas} ? ${window} : ${seconds} / 60 × periods to scale from ${replicas} to ${wanted}, where each period doubles the count or adds ${pods}, whichever is more`,
   apply: (replicas, wanted, pods, seconds, window) => {
     if (wanted < replicas) return window;
     let periods = 0;

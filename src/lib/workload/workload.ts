@@ -23,7 +23,7 @@ export function workloadWith(plan: Plan, input: WorkloadInput, tables: WorkloadT
   const {figureOf, termOf} = figuresFor(plan.scenario, completeWorkload(input), tables);
   const limits = workloadLimits.map((row) => {
     const [demand, capacity] = [figureOf(row.demand), estimateOf(termOf(row.capacity)).likely];
-    const used = figure(`${row.label}, used`, "ratio")`{total}${demand} / {parts}${capacity}`;
+    const used = figure(`Utilization: ${row.label}`, "ratio")`{usage}${demand} / {limit}${capacity}`;
     const status = statusAt(numberOf(used.likely), tightFrom({headroomPercent: 0}, tables.catalog));
     return {...row, demand, capacity, used, status};
   });
@@ -52,7 +52,8 @@ export function explainWorkload(plan: Plan, input: WorkloadInput, tables: Worklo
   const [, part, id, ...rest] = path.split(".");
   const from = part === "limits" ? limits.find((limit) => limit.id === id) : figures[`${part}.${id}`];
   const found = rest.reduce<unknown>(step, from);
-  if (!isExplanation(found)) throw new Error(`${path}: is not a number of the workload cluster`);
+  if (!isExplanation(found))
+    throw new Error(`${path}: not a workload cluster value. Use a path such as workload.dns.replicas.likely`);
   return found;
 }
 
