@@ -29,14 +29,15 @@ export function firstOfNextMonth(date: string): string {
   return addMonths(`${date.slice(0, 7)}-01`, 1);
 }
 
-/** A date for reading: "March 2027" for the first of a month, otherwise "15 March 2027". */
+/** Formats a date as "March 2027" if it is the first of a month, and otherwise as "March 15, 2027". */
 export function dateText(date: string): string {
   return date.endsWith("-01") ? monthText(date) : dayText(date);
 }
 
-/** A day for reading, also where it is the first of a month: "1 March 2027". */
+/** Formats a date with its day, even on the first of a month: "March 1, 2027". */
 export function dayText(date: string): string {
-  return `${Number(date.slice(8))} ${monthText(date)}`;
+  const [month, year] = monthText(date).split(" ");
+  return `${month} ${Number(date.slice(8))}, ${year}`;
 }
 
 function timeOf(date: string): number {

@@ -160,7 +160,7 @@ function pointsOf(milestones: readonly Milestone[], fleet: Milestone): readonly 
 function between(points: readonly Milestone[], date: string): Wanted {
   const next = points.findIndex((point) => point.date > date);
   const [from, to] = [points.at(next < 0 ? -1 : Math.max(0, next - 1)), points[Math.max(0, next)]];
-  if (!from || !to) throw new Error("there is no point to go by");
+  if (!from || !to) throw new Error("the forecast has no milestones to interpolate");
   if (next <= 0) return next < 0 ? from : to;
   const share = daysBetween(from.date, date) / daysBetween(from.date, to.date);
   const at = (a: number, b: number) => a + share * (b - a);

@@ -14,7 +14,7 @@ import {contextOfPart} from "../sizing/environments.js";
 import {hostedLoads} from "../sizing/hosted-control-planes.js";
 import type {OwnNodes} from "../sizing/own-nodes.js";
 import type {Fillings} from "../text/fill.js";
-import {lowerFirst, toThreeDigits} from "../text/format.js";
+import {formatQuantity, lowerFirst, toThreeDigits} from "../text/format.js";
 import {type Amount, type Holdings, isShort, needsOf} from "./inventory.js";
 
 export interface Gauge {
@@ -182,18 +182,16 @@ export function limitGauges({limits, management, scenario}: Plan, catalog: Catal
       const alarm = quota && withoutFlags && withoutFlags.capacity < usable && withoutFlags.capacity;
       const percent = usable < capacity && Math.round((100 * usable) / capacity);
       const isNamed = of !== "" && noun.includes(of); // such as "Machine objects"
-      const names = {name: isNamed ? noun : label, thing: isNamed ? noun : lowerFirst(label)};
+      const isCounted = isNamed || !/^[MG]i?B$|^cores$/.test(unit);
       const words = {
-        ...names,
+        thing: isNamed ? noun : lowerFirst(label),
         by,
-        capacity: toThreeDigits(capacity),
+        capacity: formatQuantity(toThreeDigits(capacity), isCounted ? "" : unit),
         percent,
         quota,
         several: management.clusters > 1,
-        isFull: mend === "clusters",
         isUntested: isNamed && catalog.largestRuns.some((run) => run.source === source && run.kind === "measured")
       };
-      const isCounted = isNamed || !/^[MG]i?B$|^cores$/.test(unit);
       const use = {unit: isCounted ? "" : unit, used, capacity: alarm || usable, isShort: used > (alarm || usable)};
       return [{id, part: "", kind: alarm ? "quota" : "limit", words, ...use}];
     }

@@ -13,6 +13,7 @@ import {limitUsed} from "../sizing/limits.js";
 import {ownNodesOf} from "../sizing/own-nodes.js";
 import {monthText} from "../text/dates.js";
 import type {Fillings} from "../text/fill.js";
+import {toSentenceCase} from "../text/sentence-case.js";
 import {dateText, dayText} from "./dates.js";
 import {arrivalOf, type Deadline, isGrowing} from "./fleet.js";
 import {type GrowthAhead, growthOf} from "./growth.js";
@@ -185,17 +186,14 @@ export function actionsOf(ahead: GrowthAhead, catalog: Catalog): Action[] {
     const isFirst = date === start && !shortage;
     const isOrdered = kind === "order" && id !== "objects" && id !== "nodes" && isDueNow(orderBy, today);
     const arrival = isOrdered && arrivalOf(scenario, today);
+    const delivery = arrival && arrival > (isFirst ? today : date) && dayText(arrival);
     return {
       kind,
       date: max([orderBy, today]) ?? today,
       neededBy: date,
       late,
       what: say(catalog, `action/${id}`, words),
-      why: say(catalog, "reason/late", {
-        why,
-        isFirst,
-        arrival: arrival && arrival > (isFirst ? today : date) && dayText(arrival)
-      }),
+      why: say(catalog, "reason/late", {why, arrival: delivery, isWaiting: isFirst && Boolean(delivery)}),
       reason: shortage?.reason ?? "",
       path
     };
@@ -208,9 +206,9 @@ export function shortageWords({lack, clusters, month, date}: Shortage, catalog: 
   return say(catalog, "reason/shortage", {lack, clusters, date: month && dateText(date)});
 }
 
-/** "Now: Reserve 44 vCPU (for 60 clusters)", or "By March 2028: ...". */
+/** Formats an action and its reason on one line, without a final period: "Now: Reserve 44 vCPU. Required today for 60 clusters". */
 export function actionText({what, why, ...action}: Action, today: string): string {
-  return `${whenWords(action, today)}: ${what} (${why})`;
+  return `${whenWords(action, today)}: ${what}. ${toSentenceCase(why).replace(/\.$/, "")}`;
 }
 
 export function whenWords({date}: Pick<Action, "date">, today: string): string {
@@ -291,8 +289,19 @@ function bought(purchase: GrowthPurchase, ahead: GrowthAhead, shortages: readonl
   const what = purchaseWords({...purchase, hosts: []}, catalog);
   const lasts = !words.isKnown && purchase.lastsTo > 0 && dateText(months[purchase.lastsTo]?.fleet.date ?? "");
   const fits = ownHostsOf(plan, catalog)?.fitsWithOneLost === true;
-  const room = {...task("reserve", what), words: {...words, what, lasts, fits}};
+  const growthWords = describeReservedGrowth(purchase, months);
+  const room = {...task("reserve", what), words: {...words, ...growthWords, what, lasts, fits}};
   return hosts.length ? [task("order", purchaseWords(purchase, catalog), shortage), room] : [room];
+}
+
+/** Returns the placeholders that explain why the first reservation exceeds today's hardware, or none if it does not. */
+function describeReservedGrowth({reserved, lastsTo}: GrowthPurchase, months: readonly GrowthMonth[]): Fillings {
+  const {plan} = months[0] as GrowthMonth;
+  const {vcpu, memoryGiB} = hardwareOf(plan);
+  if (!reserved || (reserved.after.vcpu <= vcpu.plan && reserved.after.memoryGiB <= memoryGiB.plan)) return {};
+
+  const added = (months[lastsTo] as GrowthMonth).plan.management.clusters - plan.management.clusters;
+  return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, laterManagers: Math.max(0, added)};
 }
 
 function flags({limits, growth}: GrowthAhead): Task[] {

@@ -34,6 +34,14 @@ export interface Shortage extends RoomEnd {
 
 export const MOST = fields.clusters.max;
 
+/** Holds the bottleneck names separately, because a `RoomEnd` is part of the released JSON. */
+const bottlenecks = new WeakMap<RoomEnd, () => string>();
+
+/** Returns the resource that limits capacity as a noun phrase, such as "platform worker CPU". */
+export function getBottleneck(end: RoomEnd): string | undefined {
+  return bottlenecks.get(end)?.();
+}
+
 /** Each end is searched for by plans, when somebody asks, and once. */
 export const roomOf = once(searchRoom);
 
@@ -47,7 +55,12 @@ function searchRoom(ahead: GrowthAhead) {
     const clusters = known ?? lastOf(supply, like);
     const over = () => (clusters ? planOf(like, clusters + 1) : month.plan);
     const why = lazy(() => reasonOf(supply, planOf(like, Math.max(1, clusters)), over(), catalog));
-    return addLazy({kind, clusters}, {reason: () => why().reason, lack: () => why().lack, detail: () => why().detail});
+    const end = addLazy(
+      {kind, clusters},
+      {reason: () => why().reason, lack: () => why().lack, detail: () => why().detail}
+    );
+    bottlenecks.set(end, () => why().bottleneck);
+    return end;
   };
   /** The least that there is room for among fleets like that of a month, with what stands at some time. */
   const leastIn = (at: number, month: GrowthMonth) =>
@@ -162,10 +175,10 @@ function reasonOf(
   fitting: Plan,
   over: Plan,
   catalog: Catalog
-): Pick<RoomEnd, "reason" | "lack" | "detail"> {
+): Pick<RoomEnd, "reason" | "lack" | "detail"> & {readonly bottleneck: string} {
   const short = supply.gauges(over).filter(({isShort}) => isShort);
   const gauge = least(short, ({used, capacity}) => (used ? (capacity ?? used) / used : 1));
-  if (!gauge) throw new Error(`nothing is short with ${over.scenario.clusters} clusters, for which there is no room`);
+  if (!gauge) throw new Error(`${over.scenario.clusters} clusters exceed capacity, but no bottleneck was found`);
   const {id, kind, words, unit, used, capacity = used} = gauge;
   const tiers = ({bill}: Plan) => bill.map(({role}) => tierOfRole(role));
   const own =
@@ -173,6 +186,7 @@ function reasonOf(
   const [takes, has] = [used, capacity].map((amount) => formatQuantity(amount, unit, formatAmount));
   return {
     reason: id,
+    bottleneck: say(catalog, `room/${kind}`, words),
     lack: say(catalog, `room-lack/${kind}`, words),
     detail: say(catalog, "room-detail", {
       ...{clusters: over.scenario.clusters, takes, has},

@@ -4,7 +4,8 @@ import {say} from "../model/say.js";
 import {addLazy} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
 import {atClusters} from "../sizing/management.js";
-import {formatCount, formatQuantity, upperFirst} from "../text/format.js";
+import {formatCount, formatQuantity} from "../text/format.js";
+import {toSentenceCase} from "../text/sentence-case.js";
 import {dateText} from "./dates.js";
 import {type Gauge, limitGauges} from "./gauges.js";
 import {type GrowthAhead, growthOf} from "./growth.js";
@@ -144,7 +145,7 @@ function rowOf(
   const isShort = ({fleet}: GrowthMonth) =>
     fleet.clusters > clusters || (fleet.month > 0 && shortagesIn(fleet.month).some(({reason}) => reason === id));
   return {
-    ...{id, name: name.startsWith("etcd") ? name : upperFirst(name), note: say(catalog, `room-note/${kind}`, words)},
+    ...{id, name: toSentenceCase(name), note: say(catalog, `room-note/${kind}`, words)},
     ...{unit, used, capacity: capacity ?? at(Math.max(1, clusters))?.used ?? used},
     later: months.length > 1 ? (at(then)?.used ?? 0) : null,
     clusters: orNull(clusters),
@@ -158,6 +159,6 @@ export function roomCells({used, capacity, later, unit, clusters, runsOut}: Room
     now: `${formatAmount(used)} of ${amount(capacity)}`,
     later: later === null ? "" : amount(later),
     enough: clusters === null ? `over ${formatCount(MOST, "clusters")}` : formatCount(clusters, "clusters"),
-    until: used > capacity ? "too little now" : runsOut === null ? "" : `runs out in ${dateText(runsOut)}`
+    until: used > capacity ? "over capacity now" : runsOut === null ? "" : `full in ${dateText(runsOut)}`
   };
 }

@@ -104,7 +104,7 @@ export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalo
     if (count <= own.nodes) return [];
     const [vcpu = 0, memoryGiB = 0] = sizes.map(({size}) => size);
     const needed = {...own, ...(isWorker ? {nodes: count} : {vcpu, memoryGiB})};
-    const [what, why] = [nodesWords(own, needed, catalog), say(catalog, "reason/start", {clusters})];
+    const [what, why] = [nodesWords(own, needed, catalog), say(catalog, "nodes/needed", {clusters})];
     const of = lacking[maxIndex(sizes, ({count}) => count)]?.of;
     return [{own, needed, of, what, why}];
   });
@@ -150,7 +150,7 @@ type CapacityReached = ReturnType<typeof capacityReached>;
 
 /** What comes where a plan is outgrown: another management cluster, or nothing where their number stays as it is. */
 export function outgrownName(outgrown: CapacityReached, {management}: Pick<Plan, "management">): string {
-  return outgrown && outgrown.takes <= management.clusters ? "Outgrown" : "Next management cluster";
+  return outgrown && outgrown.takes <= management.clusters ? "Capacity exceeded" : "Next management cluster";
 }
 
 /**

@@ -14,6 +14,7 @@ import type {Sized} from "../sizing/figures.js";
 import {flavourOf, hostedClusters, hostedLoads, hostedNodes, sizeIfAlike} from "../sizing/hosted-control-planes.js";
 import {isFatal, type Limit, type LimitValues, limitUsed, plainUse} from "../sizing/limits.js";
 import {formatMinutes, formatQuantity, formatShort, lowerFirst} from "../text/format.js";
+import {toSentenceCase} from "../text/sentence-case.js";
 import {quotaNotice, quotaProblem} from "./open-quotas.js";
 import {platformNotices} from "./platform-notices.js";
 import type {PlanValues} from "./values.js";
@@ -56,7 +57,8 @@ export function limitsOver({limits, scenario}: Unnoticed, catalog: Catalog): Not
     .map((limit) => {
       const {id, managementCluster, source} = limit;
       const remedy = remedyFor({...limit, needs: limit.needs && numberOf(limit.needs)}, scenario, catalog);
-      const fillings = {managementCluster, use: limitUsed(plainUse(limit)), remedy};
+      const use = limitUsed(plainUse(limit));
+      const fillings = {managementCluster, limit: lowerFirst(limit.label), use, detail: toSentenceCase(use), remedy};
       const {obstacle, ...said} = notice(catalog, "limit-over", fillings, {field: fieldOf(id, catalog), source});
       return {...said, code: `limit-${limit.class}`, ...(obstacle && isFatal(limit, catalog) && {obstacle})};
     });
@@ -132,7 +134,7 @@ function extrapolated(plan: Unnoticed, sized: readonly SizedPart[], catalog: Cat
   );
   const notices = groups(passed, ({measuredUnit}) => measuredUnit ?? "").map(([unit, rows]) => {
     const {value = 0, source = ""} = rows[0] ?? {};
-    const here = formatQuantity(Math.round(value), unit === "database MB" ? "MB of database" : unit);
+    const here = formatQuantity(Math.round(value), unit === "database MB" ? "MB of etcd data" : unit);
     const figures = rows.map(({label}) => lowerFirst(label));
     const [least = 0, most = 0] = extent(rows, ({measuredTo}) => measuredTo);
     const fillings = {here, figures, count: figures.length, least, most: most > least && most};
@@ -151,7 +153,7 @@ function guideAboveDemand({bases}: Unnoticed, bills: Sized["bills"], catalog: Ca
   const causes = vcpuByPart(bills)
     .filter((part) => part.asked > 0 && part.guide > least * part.asked)
     .sort((a, b) => b.guide - b.asked - (a.guide - a.asked))
-    .map(({name, guide, asked}) => `${name} (× ${Math.round(guide / asked)})`);
+    .map(({name, guide, asked}) => `${name} (${Math.round(guide / asked)}×)`);
   return notice(catalog, "guide-above-demand", {
     times: Math.round(10 * times) / 10,
     ...{vcpu, memory, managers: managersOf(bills.guide())},
@@ -166,8 +168,8 @@ function managersOf(bill: readonly BillLineValues[]): number {
 
 /** What a management cluster consists of; the layers above and what hosts control planes are neither. */
 const partsOfManagers: readonly {readonly name: string; readonly roles: readonly Role[]}[] = [
-  {name: "control plane and etcd", roles: ["control-plane", "etcd"]},
-  {name: "workers", roles: ["observability", "controllers", "platform"]}
+  {name: "the control plane and etcd", roles: ["control-plane", "etcd"]},
+  {name: "the workers", roles: ["observability", "controllers", "platform"]}
 ];
 
 /** The vCPU of control planes and of workers by the guide and by demand, over all management clusters. */
@@ -183,7 +185,7 @@ function providerNotCounted({scenario: {provider}}: Unnoticed, catalog: Catalog)
   const {measured = "nothing", isUnknown} = factsOf(provider);
   if (isUnknown) return notice(catalog, "provider-not-counted/unknown");
   if (measured === "objects") return undefined;
-  return notice(catalog, `provider-not-counted/${measured}-measured`, {provider});
+  return notice(catalog, `provider-not-counted/${measured}-measured`, {provider: factsOf(provider).name});
 }
 
 function workersInPools({scenario, demand}: Unnoticed, catalog: Catalog) {

@@ -31,15 +31,17 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
   const {scenario, bill} = planned;
   const keys = path.split(".");
   if (keys[0] === "costInterval")
-    throw new Error(
-      `${path}: comes from draws of all uncertain figures, not from a formula; headroom risk says what drives it`
-    );
+    throw new Error(`${path}: comes from simulations, not from a formula; run headroom risk to see what drives it`);
   if (keys[0] === "stated") return explainStated(catalog, keys[1] ?? "", keys[2] ?? "");
   if (keys[0] === "scenario") return explainInput(scenario, keys.slice(1), path);
   if (keys[0]?.startsWith("with:")) return explainChanged(scenario, catalog, keys, path);
   if (keys[0] === "cost" && keys[1] === "lines" && keys[2]?.startsWith("like=")) {
     const alike = linesAlike(explained.cost?.lines ?? [], unescaped(keys[2].slice("like=".length)));
-    return sumOver(alike, keys.slice(3), `${path}: no line of the cost is bought alike and has this number`);
+    return sumOver(
+      alike,
+      keys.slice(3),
+      `${path}: no matching cost line has this value; try a path such as cost.month.plan`
+    );
   }
   const [list, part = "", inPart = ""] = keys;
   const among = <Line>(lines: readonly Line[] = [], idOf: (line: Line) => string, condition: string) => {
@@ -47,8 +49,8 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
     return lines.filter((line) => asked.has(idOf(line)));
   };
   const sumAmong = (condition: string, rest: readonly string[], lines: readonly {readonly id: string}[] = []) => {
-    const missing = `${path}: no line of the bill meets the condition and has this number`;
-    const labelOf = ({unit, label}: Explanation) => `Sum of ${unit.startsWith("USD") ? "lines" : label}`;
+    const missing = `${path}: no matching BOM line has this value; try a path such as bill.role=control-plane.total.vcpu.plan`;
+    const labelOf = ({unit, label}: Explanation) => `Sum of ${unit.startsWith("USD") ? "line items" : label}`;
     const asked = among(lines, ({id}) => id, condition);
     return sumOver(asked, rest, missing, labelOf);
   };
@@ -89,13 +91,16 @@ function explainChanged(scenario: Scenario, catalog: Catalog, keys: readonly str
   const [field = "", choice = ""] = (keys[0] ?? "").slice("with:".length).split("=");
   const known = Object.hasOwn(fields, field) ? fields[field as FieldKey] : undefined;
   if (known?.type !== "choice" || !(known.options as readonly string[]).includes(choice))
-    throw new Error(`${path}: ${JSON.stringify(keys[0])} names no choice of a field, such as with:basis=guide`);
+    throw new Error(
+      `${path}: ${JSON.stringify(keys[0])} is not a valid setting and option; use a prefix such as with:basis=guide`
+    );
   return explain(plan({...scenario, [field]: choice}, catalog), catalog, keys.slice(1).join("."));
 }
 
 function explainInput(scenario: Plan["scenario"], keys: readonly string[], path: string): Explanation {
   const value = walk(scenario, keys, path);
-  if (typeof value !== "number") throw new Error(`${path}: scenario has no number of this name`);
+  if (typeof value !== "number")
+    throw new Error(`${path}: is not a numeric setting; try a path such as scenario.clusters`);
   return explaining(() => fromScenario(keys[0] ?? "", keys.join("."), "", value));
 }
 
@@ -103,7 +108,7 @@ function numberAt(at: unknown, path: string): Explanation {
   if (isExplanation(at)) return at;
   const value = typeof at === "object" && at !== null && "metric" in at && "value" in at ? at.value : undefined;
   if (isExplanation(value)) return value;
-  throw new Error(`${path}: is not a number of the plan`);
+  throw new Error(`${path}: is not a number in the plan; try a path such as totals.nodes.plan`);
 }
 
 /**
@@ -114,19 +119,21 @@ function numberAt(at: unknown, path: string): Explanation {
 export function explainStated(catalog: Catalog, id: string, bound: string): Explanation {
   const stated = catalog.stated.find((row) => row.id === id);
   if (!stated || (bound !== "low" && bound !== "high"))
-    throw new Error(`stated.${id}.${bound}: is not a total of the guide`);
+    throw new Error(
+      `stated.${id}.${bound}: is not a total in the NKP scaling guide; try a path such as stated.${catalog.stated[0]?.id}.low`
+    );
   const end = bound === "low" ? "Low" : "High";
   const table = stated.table === "xl-three-regions" ? "xl" : stated.table;
   const rows = catalog.bill.filter(
     (row) => row.table === table && (stated.row === "total" || row.id === `${table}/${stated.row}`)
   );
-  const label = `${stated.quantity} of the ${table} rows, ${bound}`;
+  const label = `Sum of ${stated.quantity} in the guide's ${table} table (${bound})`;
   return explaining(() => {
     const terms = rows.map((row) => amount(row, stated, end) as Explanation);
     const unit = terms[0]?.unit ?? "";
     const sum = sumValues(label, unit, terms);
     if (stated.table === table) return sum;
-    return figure(`${label}, in all regions`, unit, product, ruleValue(catalog, "regions-in-the-guide"), sum);
+    return figure(`${label}, all regions`, unit, product, ruleValue(catalog, "regions-in-the-guide"), sum);
   });
 }
 
@@ -134,7 +141,7 @@ function amount(row: BillRow, {quantity}: StatedTotal, end: "Low" | "High"): Val
   const size = fromTable(BILL, row, `${quantity}${end}`) as Explanation;
   if (quantity === "nodes") return size;
   const count = fromTable(BILL, row, `${row.instancesLow === null ? "nodes" : "instances"}${end}`);
-  return figure(`${row.component}: in total`, size.unit, product, count, size);
+  return figure(`${row.component}: total`, size.unit, product, count, size);
 }
 
 /**
@@ -148,7 +155,7 @@ export function walk(from: unknown, keys: readonly string[], path: string): unkn
     const [next, taken] = following(value, keys, at);
     if (next === undefined)
       throw new Error(
-        `${path}: ${JSON.stringify(keys[at])} does not exist; paths follow the plan, such as totals.nodes.plan`
+        `${path}: ${JSON.stringify(keys[at])} does not exist; use a path into the plan's JSON, such as totals.nodes.plan`
       );
     value = next;
     at += taken;

@@ -12,7 +12,7 @@ import {demandOf} from "../sizing/demand.js";
 import {ownNodes} from "../sizing/hardware.js";
 import {type DedicatedTier, dedicatedFields, shareOfWorker} from "../sizing/node-sizes.js";
 import type {Fillings} from "../text/fill.js";
-import {formatNumber, formatPercent} from "../text/format.js";
+import {formatPercent, formatUsdDelta} from "../text/format.js";
 import {hardwareOf, isRunByCloud, largestManaged, type Plan, plan} from "./plan.js";
 import {type RollUp, rollUpByGroup} from "./roll-up.js";
 
@@ -96,7 +96,7 @@ export function platformShare(planned: Plan, catalog: Catalog) {
 export function addedBy(before: Plan, after: Plan, catalog: Catalog) {
   const paid = (key: "upfront" | "eachMonth") =>
     Math.round((after.cost?.[key].plan ?? 0) - (before.cost?.[key].plan ?? 0));
-  const signed = (usd: number) => usd !== 0 && `${usd > 0 ? "+" : "−"} ${formatNumber(Math.abs(usd))}`;
+  const signed = (usd: number) => usd !== 0 && formatUsdDelta(usd);
   const words = {
     atStart: signed(paid("upfront")),
     eachMonth: signed(paid("eachMonth")),
