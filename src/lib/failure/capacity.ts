@@ -42,11 +42,11 @@ export function missingInAll(
   isPriced: boolean
 ): MissingHardware {
   const total = amounts(isPriced, (amount, unit) => {
-    if (!byRole.length) return fromScenario("layout", "Nothing is missing", unit, 0);
+    if (!byRole.length) return fromScenario("layout", "No shortfall", unit, 0);
     const each = byRole.map((role) => placedAt(role.role, role[amount] ?? 0));
     return amount === "month"
-      ? figure("Missing, all roles", unit, sumOfCents, ...each)
-      : sumValues("Missing, all roles", unit, each);
+      ? figure("Total shortfall", unit, sumOfCents, ...each)
+      : sumValues("Total shortfall", unit, each);
   });
   return {...total, byRole, machines: addChanges(changes)};
 }
@@ -71,10 +71,10 @@ export function missingAfter(
     ([role, needed]): MissingRole => {
       const there = left.filter((line) => line.role === role);
       const short = (amount: Amount, unit: string) => {
-        if (amount === "month" && isPaid) return fromScenario("priceBook", "The servers there have room", unit, 0);
-        return figure(`Missing: ${role}`, unit)`
-        max(0, {needed}${sumOver(`Needed: ${role}`, unit, needed, (line) => amountOf(amount, line, after))}
-        − {left}${sumOver(`Left: ${role}`, unit, there, (line) => amountOf(amount, line, before))})`;
+        if (amount === "month" && isPaid) return fromScenario("priceBook", "Fits on the remaining servers", unit, 0);
+        return figure(`Shortfall: ${role}`, unit)`
+        max(0, {required}${sumOver(`Required: ${role}`, unit, needed, (line) => amountOf(amount, line, after))}
+        − {remaining}${sumOver(`Remaining: ${role}`, unit, there, (line) => amountOf(amount, line, before))})`;
       };
       return {role, ...amounts(isPriced, short)};
     }
@@ -105,14 +105,14 @@ export function missingWithSite(region: string, plan: PlanValues, catalog: Catal
   const machines: MachineChange[] = [];
   const lacking = plan.bill.flatMap((line): MissingRole[] => {
     const nodes = amountOf("nodes", line, plan);
-    const lost = figure(`Nodes lost beyond one: ${line.role}`, "nodes")`
+    const lost = figure(`Nodes lost beyond N+1: ${line.role}`, "nodes")`
       max(0, ceil({nodes}${nodes} / {zones}${sitesOf(catalog)}) − 1)`;
     if (line.region !== region || numberOf(lost) === 0) return [];
     machines.push(...machinesFor(line, plan, numberOf(lost)));
     const part = (amount: Amount, unit: string) => {
       if (amount === "nodes") return lost;
-      const each = figure("Of one node", unit, fractionOf, amountOf(amount, line, plan), nodes);
-      const missing = `Missing: ${line.role}`;
+      const each = figure("Per node", unit, fractionOf, amountOf(amount, line, plan), nodes);
+      const missing = `Shortfall: ${line.role}`;
       return amount === "month" ? figure(missing, unit, cents, each, lost) : figure(missing, unit, product, lost, each);
     };
     return [{role: line.role, ...amounts(plan.cost !== undefined, part)}];
@@ -128,11 +128,11 @@ function amountOf(amount: Amount, line: BillLineValues, plan: PlanValues): Value
       plan.cost?.byLine.find(({id}) => id === line.id)?.month.plan ??
       fromScenario("prices", `No price for ${line.id}`, unit, 0)
     );
-  if (isRunByCloud(line, plan)) return fromScenario("managedControlPlane", "Run by the cloud", unit, 0);
+  if (isRunByCloud(line, plan)) return fromScenario("managedControlPlane", "Managed by the cloud provider", unit, 0);
   const bought = plan.bought?.lines.find(({lineId}) => lineId === line.id);
   if (amount === "nodes") return (bought?.count ?? line.nodes).plan;
   return bought
-    ? figure(`${unit} bought: ${line.role}`, unit, product, bought.count.plan, bought[amount].plan)
+    ? figure(`Provisioned ${unit}: ${line.role}`, unit, product, bought.count.plan, bought[amount].plan)
     : line.total[amount].plan;
 }
 

@@ -45,10 +45,10 @@ function downWithSite(region: string, {management, scenario}: PlanValues, catalo
   const sites = sitesOf(catalog);
   const inSite = (what: string, unit: string, all: Value | undefined, share: number) => {
     const there = all ?? fromScenario("regions", `None in ${region}`, unit, 0);
-    const lost = fromScenario("controlPlaneMachines", `Share of the ${unit} lost with a zone`, "", share);
+    const lost = fromScenario("controlPlaneMachines", `Share of ${unit} exposed to a zone failure`, "", share);
     // spread as evenly as can be: the fullest
     return figure(`${what} in one zone`, unit)`
-      ceil({in the region}${there} × {share}${lost} / {zones}${sites})`;
+      ceil({region total}${there} × {share}${lost} / {zones}${sites})`;
   };
   return {
     clusters: inSite("Workload clusters", "clusters", there?.workloadClusters, shareOfSingles(scenario)),
@@ -93,7 +93,7 @@ function regionLoss(region: string, plan: PlanValues, catalog: Catalog): LossVal
   const {management} = plan;
   const loadsIn = (regions: typeof management.regions, isHit: (region: (typeof regions)[number]) => boolean) =>
     regions.filter(isHit).map(({name: id, workloadClusters: clusters, machines}) => ({id, clusters, machines}));
-  const where = `elsewhere, managed from ${region}`;
+  const where = `in other regions, managed from ${region}`;
   const afar = subfleetsOf(contextOf(plan.scenario, catalog)).map(({context}, index) => {
     const {regions} = management.environments?.[index] ?? management;
     const loads = loadsIn(regions, ({name, managedFrom}) => name !== region && managedFrom === region);
@@ -114,9 +114,9 @@ function lossOf(
   {scenario}: PlanValues
 ): LossValues {
   const both = [placedAt("down", down.clusters), placedAt("unmanaged", unmanaged.clusters)];
-  const hit = sumValues("Workload clusters down or without a manager", "clusters", both);
+  const hit = sumValues("Workload clusters down or unmanaged", "clusters", both);
   const all = fromScenario("clusters", "Workload clusters", "clusters", scenario.clusters);
-  const clusterShare = figure("Share of the workload clusters", "ratio", fractionOf, hit, all);
+  const clusterShare = figure("Blast radius (share of workload clusters)", "ratio", fractionOf, hit, all);
   return {scope, id, region, down, unmanaged, clusterShare};
 }
 
@@ -127,7 +127,7 @@ function loadOf(where: string, parts: readonly (PartLoad & {readonly id: string}
   };
 }
 
-export const noLoad = () => loadOf("that are hit", []);
+export const noLoad = () => loadOf("affected", []);
 
 /** The management cluster with the most workload clusters, then machines; the first of equals. */
 const largestOf = (parts: readonly DemandValues[]) =>
@@ -144,11 +144,11 @@ function withHosted(
   const share = sumValues("Clusters with a hosted control plane", "clusters", shares);
   // A share of the clusters of each class, as whole clusters.
   const hosted = figure("Hosted control planes", "clusters")`round({clusters}${share})`;
-  const all = [placedAt("in what fails", down.clusters), placedAt("hosted by it", hosted)];
-  const others = figure("Workload clusters with control planes of their own", "clusters");
+  const all = [placedAt("in the failure domain", down.clusters), placedAt("hosted in the failure domain", hosted)];
+  const others = figure("Workload clusters with their own control planes", "clusters");
   return {
     down: {...down, clusters: sumValues("Workload clusters that go down", "clusters", all)},
-    unmanaged: {...unmanaged, clusters: others`max(0, {needed}${unmanaged.clusters} − {left}${hosted})`}
+    unmanaged: {...unmanaged, clusters: others`max(0, {affected}${unmanaged.clusters} − {hosted}${hosted})`}
   };
 }
 

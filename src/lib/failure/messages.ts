@@ -141,7 +141,7 @@ function hardwareOf({nodes, vcpu, memoryGiB, machines, month}: MissingHardware, 
   const amounts = [
     [nodes, "nodes"],
     [vcpu, "vCPU"],
-    [memoryGiB, "GiB"]
+    [memoryGiB, "GiB RAM"]
   ] as const;
   const hardware = amounts.flatMap(([value, unit]) => (numberOf(value) ? formatQuantity(numberOf(value), unit) : []));
   return {
@@ -150,20 +150,30 @@ function hardwareOf({nodes, vcpu, memoryGiB, machines, month}: MissingHardware, 
   };
 }
 
-/** What losses the management survives by itself, with more hardware, and not at all. */
+/** Summarizes which failures the management plane tolerates, with the most serious finding first. */
 export function survivedSentence(failure: Pick<Failure, "rows">, catalog: Catalog): string {
-  const lost = {yes: [] as string[], more: [] as string[], no: [] as string[]};
   const worst = failureScopes.map((scope) => worstFailure(failure, scope));
-  for (const row of worst) {
-    const isWithMore = managementAfterFailure(row) === "taken-over-with-more";
-    lost[isWithMore ? "more" : isManagedAgain(row) ? "yes" : "no"].push(scopeWords[row.scope]);
-  }
-  const beyond = worst
+  const overLimit = worst
     .filter(limitsExceeded)
     .map((row) => say(catalog, "survives/beyond", {scope: scopeWords[row.scope], limits: row.exceeds.join("; ")}));
-  return [say(catalog, `survives/${lost.yes.length ? "yes" : lost.more.length ? "more" : "no"}`, lost), ...beyond].join(
-    " "
-  );
+  const warning = overLimit.length ? [say(catalog, "survives/not-redundant")] : [];
+
+  const verdicts = (["no", "more", "yes"] as const).flatMap((verdict) => {
+    const scopes = worst.filter((row) => judgeTolerance(row) === verdict).map(({scope}) => scopeWords[scope]);
+    return scopes.length ? say(catalog, `survives/${verdict}`, {scopes}) : [];
+  });
+
+  return [...warning, ...overLimit, ...verdicts].join(" ");
+}
+
+/**
+ * Returns whether the management plane tolerates a failure: "yes", "no", or only with "more" hardware. Returns undefined if
+ * the hardware is sufficient but failover exceeds a limit, which is reported separately.
+ */
+function judgeTolerance(row: FailureRow): "yes" | "more" | "no" | undefined {
+  if (managementAfterFailure(row) === "taken-over-with-more") return "more";
+  if (!isManagedAgain(row)) return "no";
+  return limitsExceeded(row) ? undefined : "yes";
 }
 
 const limitsExceeded = (row: FailureRow) =>

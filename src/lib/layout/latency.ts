@@ -31,7 +31,7 @@ type Place = Pick<PriceRegionRow, "id" | "latitude" | "longitude" | "source" | "
 export function rttBetween(a: string, b: string, scenario: Scenario, catalog: Catalog): RttValues {
   const set = scenario.regionRtt[`${a}/${b}`] ?? scenario.regionRtt[`${b}/${a}`];
   if (set !== undefined) {
-    const ms = fromScenario("regionRtt", `RTT between ${a} and ${b}, as set`, "ms", set);
+    const ms = fromScenario("regionRtt", `RTT between ${a} and ${b} (entered)`, "ms", set);
     return {a, b, ms: certain(ms), origin: "set"};
   }
   const {prices} = catalog;
@@ -45,7 +45,7 @@ export function rttBetween(a: string, b: string, scenario: Scenario, catalog: Ca
 function distance(places: readonly [Place, Place], book: PriceBook): Value {
   const file = priceFile(book.id, "regions");
   const cells = places.flatMap((place) => [fromTable(file, place, "latitude"), fromTable(file, place, "longitude")]);
-  return figure("Great circle", "km", greatCircle, ...cells);
+  return figure("Great-circle distance", "km", greatCircle, ...cells);
 }
 
 export function rttMatrix(scenario: Scenario, catalog: Catalog): RttValues[] {
@@ -65,8 +65,8 @@ function placeOf(name: string, {regions}: Scenario, prices: PriceBook | undefine
 export function estimateRtt(distance: Value, catalog: Catalog): Estimate<Value> {
   const constant = (id: string) => layoutConstant(id, catalog);
   const [factor, speed, fixed] = [constant("rtt-path-factor"), constant("rtt-km-per-ms"), constant("rtt-fixed")];
-  return figure("RTT by distance", "ms")`
-    2 × {distance}${distance} × {path factor}${factor} / {km/ms}${speed} + {fixed}${fixed}`;
+  return figure("RTT estimated from distance", "ms")`
+    2 × {distance}${distance} × {path factor}${factor} / {km/ms}${speed} + {fixed delay}${fixed}`;
 }
 
 /**
