@@ -28,7 +28,7 @@ function milestonesInput(use: (milestones: readonly Milestone[]) => void): Field
   let shown = "";
   box.addEventListener("change", async () => {
     const found = (await import("../lib/scenario/milestones-table.js")).readMilestones(box.value);
-    if ("problem" in found) said.textContent = `${label}, ${found.problem}. The last valid table stays in use.`;
+    if ("problem" in found) said.textContent = `${label}, ${found.problem}. The last valid table is still in use.`;
     else {
       use(found.milestones);
       said.textContent = found.notes ? `${label}: ${found.notes.join("; ")}.` : "";

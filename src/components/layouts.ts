@@ -1,38 +1,46 @@
 import {html} from "htl";
+import {MONTHS_PER_YEAR} from "../lib/model/sums.js";
 import type {LayoutColumn, LayoutsAhead} from "../lib/risk/layouts-ahead.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
+import {formatUsd} from "../lib/text/format.js";
 import {layouts} from "./draws.js";
 import {changeButton} from "./scenario.js";
-import {scrolling, wholeUsd} from "./table.js";
+import {scrolling} from "./table.js";
 
 /** As many management clusters as the picture of a region has room for. */
 const MOST_DRAWN = 6;
 
 /**
- * The layouts of a fleet side by side, once they are worked out beside the page: `${layoutsTable(input, today)}`.
+ * The layouts of a fleet side by side, once they are worked out beside the page: `${layoutsTable(input, today, months)}`.
  */
-export async function layoutsTable(input: ScenarioInput, today: string): Promise<HTMLElement> {
+export async function layoutsTable(input: ScenarioInput, today: string, months: number): Promise<HTMLElement> {
   document.querySelector(".layouts")?.setAttribute("aria-busy", "true"); // it is of the fleet before
-  return sideBySide(await layouts(input, today));
+  return sideBySide(await layouts(input, today), months);
 }
 
-export function sideBySide({columns, caption, faults, date}: LayoutsAhead): HTMLElement {
+/** Labels the TCO by its planning horizon: "3-year TCO" or "18-month TCO". */
+function labelTco(months: number): string {
+  return months % MONTHS_PER_YEAR ? `${months}-month TCO` : `${months / MONTHS_PER_YEAR}-year TCO`;
+}
+
+/** Renders the layout comparison for a planning horizon of `months`. */
+export function sideBySide({columns, caption, faults}: LayoutsAhead, months: number): HTMLElement {
   const row = (name: string, cell: (column: LayoutColumn) => unknown) =>
     html`<tr><th scope="row">${name}</th>${columns.map(
       (one) => html`<td class=${one.isCurrent && "chosen"} data-label=${one.name}>${cell(one)}</td>`
     )}</tr>`;
   const head = (one: LayoutColumn) =>
     html`<th scope="col" class=${one.isCurrent && "chosen"}>${picture(one)}${one.name} <small>${one.what}</small></th>`;
-  return scrolling(html`<div class="table stacks layouts" role="region" aria-label="Layouts side by side"><table>
+  return scrolling(html`<div class="table stacks layouts" role="region" aria-label="Layout comparison"><table>
     <caption>${caption}</caption>
     <thead><tr><td></td>${columns.map(head)}</tr></thead>
     <tbody>${[
-      row("What it takes", ({buy}) => buy),
-      row(`USD in all until ${date}`, ({usd}) => (usd === undefined ? "–" : wholeUsd(usd))),
+      row("Hardware", ({buy}) => buy),
+      row(labelTco(months), ({usd}) => (usd === undefined ? "–" : formatUsd(usd))),
       row("If a management cluster fails today", ({clusterFails}) => clusterFails),
       row("If a region fails today", ({regionFails}) => regionFails),
-      row("API servers of clusters that one failure takes", ({apiServers}) => apiServers),
-      row("Decision", decision)
+      row("Blast radius (workload control planes lost)", ({apiServers}) => apiServers),
+      row("Selection", decision)
     ]}</tbody></table>${faults && html`<p><small>${faults}</small></p>`}</div>`);
 }
 
@@ -43,6 +51,6 @@ function picture({id, regions}: LayoutColumn): HTMLElement {
 }
 
 function decision({isCurrent, name, changes, fault}: LayoutColumn): HTMLElement {
-  if (isCurrent) return html`<b>This plan${fault && ", which does not work"}</b>`;
-  return Object.assign(changeButton("Choose", changes, `Layout: ${name}.`), {ariaLabel: `Choose: ${name}`});
+  if (isCurrent) return html`<b>This plan${fault && " (not viable)"}</b>`;
+  return Object.assign(changeButton("Use layout", changes, `Layout: ${name}.`), {ariaLabel: `Use layout: ${name}`});
 }

@@ -17,7 +17,7 @@ const NARROW = 600;
 
 /** A bar for how full each limit is, and a line for the range in which that may lie; from `tight` on it is time for `then`. */
 export function limitsChart(title: string, limits: readonly Limit[], tight = 1, then = ""): HTMLElement {
-  const named = (limit: Limit) => `${limitTitle(limit)}, ${formatPercent(limit.utilisation).replace(" ", "\u00a0")}`;
+  const named = (limit: Limit) => `${limitTitle(limit)}, ${formatPercent(limit.utilisation)}`;
   const lines = {frameAnchor: "top", dy: -14, fill: "var(--warm)"} as const;
   const options = (width: number): Plot.PlotOptions => ({
     ...nameRows(width, limits.map(named), width < NARROW ? 42 : 26),
@@ -34,14 +34,14 @@ export function limitsChart(title: string, limits: readonly Limit[], tight = 1, 
       Plot.ruleY(limits, {y: named, x1: "low", x2: "high"}),
       Plot.ruleX([tight, 1], {stroke: "var(--warm)", strokeDasharray: "4 4"}),
       Plot.text([tight], {...lines, x: Plot.identity, text: () => then, textAnchor: "end"}),
-      Plot.text([1], {...lines, x: Plot.identity, text: () => "limit", textAnchor: "start"})
+      Plot.text([1], {...lines, x: Plot.identity, text: () => "Limit", textAnchor: "start"})
     ]
   });
   const beyond = limits
     .filter(({high}) => high > END)
     .map((limit) => `${limitTitle(limit)} (up to ${formatPercent(limit.high)})`);
-  const drawn = chart(title, options, `The fullest first: ${limits.map(named).join("; ")}.`);
-  return html`<div>${drawn}${beyond.length ? html`<p class="aside">Beyond the axis: ${formatList(beyond)}.</p>` : ""}</div>`;
+  const drawn = chart(title, options, `Highest utilization first: ${limits.map(named).join("; ")}.`);
+  return html`<div>${drawn}${beyond.length ? html`<p class="aside">Ranges that extend past the chart: ${formatList(beyond)}.</p>` : ""}</div>`;
 }
 
 /** How the nearest limits of a plan fill up, from one cluster to three times as many as it has. */
@@ -67,6 +67,6 @@ export function fillingChart({scenario, limits}: Plan, catalog: Catalog): HTMLEl
     ]
   });
   const ends = points.slice(-nearest.length).map(({limit, used = 0}) => `${limit}, ${formatPercent(used)}`);
-  const title = "Used of the four nearest limits, by the number of clusters (%)";
-  return chart(title, options, `With ${formatNumber(most)} clusters: ${ends.join("; ")}.`);
+  const title = "Utilization of the four closest limits by cluster count (%)";
+  return chart(title, options, `At ${formatNumber(most)} clusters: ${ends.join("; ")}.`);
 }

@@ -5,7 +5,8 @@ import {dateText} from "../lib/growth/dates.js";
 import {type Action, whenWords} from "../lib/growth/outlook.js";
 import {type Room, type RoomRow, roomCells} from "../lib/growth/room.js";
 import type {Plan} from "../lib/plan/plan.js";
-import {formatCount, formatNumber, lowerFirst, upperFirst} from "../lib/text/format.js";
+import {formatCount, formatNumber, lowerFirst} from "../lib/text/format.js";
+import {toSentenceCase} from "../lib/text/sentence-case.js";
 import {chart} from "./chart.js";
 import {firstFew, number, table} from "./table.js";
 
@@ -16,7 +17,7 @@ interface Ahead {
 
 /** The room beside what to do, whose numbers stand on the axis of time; `pages` is the way to the other pages. */
 export function roomAndSteps(ahead: Pick<Ahead, "room" | "actions">, today: string, pages = "./"): HTMLElement {
-  return html`<div class="plan"><div id="steps">${roomChart(ahead)}</div><section id="purchases"><h2>What to do, and when</h2>${stepList(ahead.actions, today, pages)}</section></div>`;
+  return html`<div class="plan"><div id="steps">${roomChart(ahead)}</div><section id="purchases"><h2>Action plan</h2>${stepList(ahead.actions, today, pages)}</section></div>`;
 }
 
 interface Dated {
@@ -41,18 +42,15 @@ function roomChart({room, actions}: Pick<Ahead, "room" | "actions">): HTMLElemen
   const steps = actions.slice(0, actions.length > FIRST_STEPS + 2 ? FIRST_STEPS : undefined);
   const description = [
     `The fleet goes from ${formatCount(first.clusters, "clusters")} to ${formatNumber(last.clusters)} in ${dateText(last.date)}.`,
-    ...(shortages.length || enough === null ? [] : [`There is room for ${formatNumber(enough)}.`]),
+    ...(shortages.length || enough === null ? [] : [`Capacity is ${formatCount(enough, "clusters")}.`]),
     ...shortages.map(
-      ({date, clusters, lack}) => `The room for ${formatNumber(clusters)} ends in ${dateText(date)}: ${lack}.`
+      ({date, clusters, lack}) =>
+        `The fleet exceeds the capacity of ${formatCount(clusters, "clusters")} in ${dateText(date)}: ${lack}.`
     )
   ];
-  const drawn = chart(
-    "How many clusters there is room for",
-    (width) => roomPlot(room, steps, width),
-    description.join(" ")
-  );
+  const drawn = chart("Capacity vs. forecast", (width) => roomPlot(room, steps, width), description.join(" "));
   drawn.append(
-    html`<p class="key"><span><i></i>your fleet</span><span><i class="has"></i>room for it</span>${shortages.length ? html`<span><i class="short"></i>no room if you do nothing</span>` : ""}</p>`
+    html`<p class="key"><span><i></i>Forecast</span><span><i class="has"></i>Capacity</span>${shortages.length ? html`<span><i class="short"></i>Shortfall without action</span>` : ""}</p>`
   );
   return drawn;
 }
@@ -80,7 +78,7 @@ function roomPlot(
   const levels = months.filter(({room}, index) => room !== months[index - 1]?.room);
   const isNamed = (level: RoomMonth, index: number) =>
     !levels[index + 1] || place(levels[index + 1] ?? last) - place(level) > LABEL;
-  const begins = isNamed(first, 0) || first.room === null ? "" : `, room for ${formatNumber(first.room)}`;
+  const begins = isNamed(first, 0) || first.room === null ? "" : ` (capacity: ${formatNumber(first.room)})`;
   const labels = (all: readonly Dated[], wide: number, options: Plot.TextOptions) =>
     [false, true].map((isEnd) =>
       Plot.text(
@@ -128,12 +126,13 @@ function roomPlot(
         REASON,
         {
           ...{y: bottom, dy: -6, lineAnchor: "bottom", lineWidth: 10, lineHeight: 1.15},
-          ...{fill: "var(--warm)", text: ({lack}) => sentence(lack)}
+          ...{fill: "var(--warm)", text: ({lack}) => toSentenceCase(lack)}
         }
       ),
       labels(levels.filter(isNamed), LABEL, {
         ...{y: ({room}) => Math.min(top, room ?? top), dy: -9},
-        text: ({room}) => (room === null ? "No end of room" : `Room for ${formatNumber(room)}${room > top ? " ↑" : ""}`)
+        text: ({room}) =>
+          room === null ? "No capacity limit" : `Capacity: ${formatNumber(room)}${room > top ? " ↑" : ""}`
       }),
       labels([first], 0, {
         y: "clusters",
@@ -167,23 +166,21 @@ function together<T>(all: readonly T[], place: (one: T) => number, pixels: numbe
   return groups;
 }
 
-const sentence = (text: string) => (text.startsWith("etcd") ? text : upperFirst(text));
-
 const places: Readonly<Record<Action["kind"], readonly [text: string, page: string]>> = {
-  order: ["Order list", "bill"],
-  reserve: ["Order list", "bill"],
-  flags: ["Files for this plan", "configuration"],
-  version: ["Files for this plan", "configuration"],
+  order: ["Bill of materials", "bill"],
+  reserve: ["Bill of materials", "bill"],
+  flags: ["Deployment files", "configuration"],
+  version: ["Deployment files", "configuration"],
   quota: ["Quotas", "limits"],
   limit: ["Limits", "limits"],
-  "management-clusters": ["Files for this plan", "configuration"]
+  "management-clusters": ["Deployment files", "configuration"]
 };
 
 /** What to do and when, the next first, each with its reason and the page that has what it takes. */
 function stepList(actions: readonly Action[], today: string, pages: string): HTMLElement {
   const items = actions.map((action) => {
     const [text, page] = places[action.kind];
-    return html<HTMLLIElement>`<li><b>${whenWords(action, today)}:</b> ${lowerFirst(action.what)}<small>${sentence(action.why).replace(/\.?$/, ".")}</small><a href=${`${pages}${page}.html`}>${text}</a></li>`;
+    return html<HTMLLIElement>`<li><b>${whenWords(action, today)}:</b> ${lowerFirst(action.what)}<small>${toSentenceCase(action.why).replace(/\.?$/, ".")}</small><a href=${`${pages}${page}.html`}>${text}</a></li>`;
   });
   return html`<div><ol class="do">${items}</ol>${firstFew(items, FIRST_STEPS)}</div>`;
 }
@@ -205,17 +202,17 @@ export function roomTable(rows: readonly RoomRow[], until?: string, limits: Plan
       (one) => one.id === row.id && one.demand === row.used && one.usable === row.capacity
     );
     return {
-      What: html`${row.name} <small>${row.note}</small>`,
+      Resource: html`${row.name} <small>${row.note}</small>`,
       " ": html`<span class="meter" aria-hidden="true" style=${{"--full": full}}><i class="later" style=${{width: part(row.later ?? 0, row.capacity)}}></i><i style=${{width: part(row.used, row.capacity)}}></i></span>`,
-      Now: isExplained
+      Current: isExplained
         ? html`<span>${number(row.used, `limits.${row.id}.demand`, () => used)} of ${number(row.capacity, `limits.${row.id}.usable`, () => capacity)}</span>`
         : now,
       ...(until && {[dateText(until)]: html`<span>${later}</span>`}),
-      "Enough for": html`<b class=${ends && "soon"}>${enough}</b> <small>${ends}</small>`
+      Capacity: html`<b class=${ends && "soon"}>${enough}</b> <small>${ends}</small>`
     };
   });
-  const bars = until ? `Dark is used now, light by ${dateText(until)}` : "The bar is what is used";
-  const made = table(`If you buy nothing after the start. ${bars}; the line is full.`, cells, {few: 4});
+  const bars = until ? `Dark bars show current use and light bars show ${dateText(until)}` : "Bars show current use";
+  const made = table(`Assumes no capacity is added later. ${bars}. The line marks usable capacity.`, cells, {few: 4});
   made.classList.add("runs-out");
   return made;
 }

@@ -10,21 +10,27 @@ export const limitColumns: Columns<Limit> = {
   limit: column({short: "limit"}, ({id}) => id),
   label: column({title: "Limit"}, ({label}) => label),
   by: ({by}) => by,
-  class: column({short: "class"}, (limit) => limit.class),
-  of: column({short: "of"}, ({of}) => of),
-  demand: column({title: "Has", short: "demand", path: at("demand"), write: formatShort}, ({demand}) => demand),
-  capacity: column({title: "Most", short: "capacity", path: at("capacity"), write: formatShort}, (one) => one.capacity),
+  class: column({short: "type"}, (limit) => limit.class),
+  of: column({short: "scope"}, ({of}) => of),
+  demand: column({title: "Current", short: "current", path: at("demand"), write: formatShort}, ({demand}) => demand),
+  capacity: column(
+    {title: "Maximum", short: "maximum", path: at("capacity"), write: formatShort},
+    (one) => one.capacity
+  ),
   unit: column({title: "Unit", short: "unit"}, ({unit}) => unit),
-  used: column({title: "Used", short: "used", path: at("utilisation"), write: formatPercent}, (one) => one.utilisation),
+  used: column(
+    {title: "Utilization", short: "utilization", path: at("utilisation"), write: formatPercent},
+    (one) => one.utilisation
+  ),
   used_without_flags: column(
-    {title: "Without the plan's flags", path: at("withoutFlags.utilisation"), write: formatPercent},
+    {title: "Utilization with default flags", path: at("withoutFlags.utilisation"), write: formatPercent},
     ({withoutFlags}) => withoutFlags?.utilisation
   ),
-  low_to_high: column({short: "low to high"}, ({low, high}) =>
+  low_to_high: column({short: "range"}, ({low, high}) =>
     low === high ? "" : `${formatPercent(low)} to ${formatPercent(high)}`
   ),
   status: column({short: "status"}, ({status}) => status),
-  needs: column({title: "Management clusters it takes", short: "needs", path: at("needs")}, ({needs}) => needs)
+  needs: column({title: "Management clusters required", short: "mgmt clusters", path: at("needs")}, ({needs}) => needs)
 };
 
 const ofQuota = (key: string) => (line: QuotaLine) =>
@@ -35,10 +41,16 @@ export const quotaColumns: Columns<QuotaLine> = {
   quota: column({short: "quota"}, ({id}) => id),
   label: column({title: "Quota"}, ({label}) => label),
   region: column({short: "region"}, ({region}) => region),
-  needed: column({title: "Needed", short: "needed", path: ofQuota("demand"), write: formatShort}, (one) => one.demand),
-  given: column({title: "Given", short: "given", path: ofQuota("capacity"), write: formatShort}, (one) => one.capacity),
+  needed: column(
+    {title: "Required", short: "required", path: ofQuota("demand"), write: formatShort},
+    (one) => one.demand
+  ),
+  given: column(
+    {title: "Allowed", short: "allowed", path: ofQuota("capacity"), write: formatShort},
+    (one) => one.capacity
+  ),
   given_by: ({capacity, isEntered}) => (isEntered ? "you" : capacity && "default"),
   unit: column({short: "unit"}, ({noun}) => noun),
   status: column({short: "status"}, ({status}) => status),
-  to_do: column({title: "What to do", short: "to do"}, ({toDo}) => toDo)
+  to_do: column({title: "Action", short: "action"}, ({toDo}) => toDo)
 };
