@@ -175,11 +175,13 @@ async function measureSteps(
       await addCopies(laboratory, original, {from, to, machinesEach}, flags["api-server"]);
       report("The provider has brought their machines back. Starting the managers, which take them over.");
       await keep(`takeover-${name}`, "takeover", fleet, () => measureTakeover(laboratory, to, flags));
-      await rest(`rest-${name}-copies`, "copied", fleet, `Copies of one of ${options.clusters.at(-1)} real clusters. `);
+      const realClusters = options.clusters.at(-1);
+      const copied = realClusters === 1 ? "one real cluster" : `one of ${realClusters} real clusters`;
+      await rest(`rest-${name}-copies`, "copied", fleet, `Copies of ${copied}. `);
     } else {
       const progress = creationProgress(step, (pace) => secondsOf(remaining, options, pace), report);
       report(`Creating ${formatCount(to - from, "clusters")} of ${machinesEach} machines.`);
-      const [beside, note] = from ? [`-beside-${from}`, `Beside ${from} clusters that stood. `] : ["", ""];
+      const [beside, note] = from ? [`-beside-${from}`, `Added to ${from} existing clusters. `] : ["", ""];
       const shape = {controlPlaneMachines: CONTROL_PLANE_MACHINES, workers};
       const creation = () => measureCreation(laboratory, step, shape, progress);
       await keep(
@@ -229,7 +231,7 @@ async function besideOthers(laboratory: Laboratory, run: Run, note: string) {
     seconds,
     figures: told,
     objects,
-    note: `${note}Other programs took ${Math.round(100 * share)} % of the cores`
+    note: `${note}Other processes used ${Math.round(100 * share)}% of the CPU`
   };
 }
 

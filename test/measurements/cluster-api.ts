@@ -152,7 +152,7 @@ function compared(figure: CapiFigure, found: Found): Measured {
   return {
     id: `capi-${figure.id.replaceAll("/", "-")}`,
     figure: `capi/${name}`,
-    at: `${formatCount(run.clusters, "clusters")}, ${run.servedVersions === 1 ? "one version" : formatCount(run.machines, "machines")}`,
+    at: `${formatCount(run.clusters, "clusters")}, ${run.servedVersions === 1 ? "one API version" : formatCount(run.machines, "machines")}`,
     measured: figure.value - beside(prediction, figure, run, reference),
     unit: figure.unit,
     predicted: eachLevel((level) => times * predicted[level]),

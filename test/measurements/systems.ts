@@ -80,6 +80,10 @@ function memoryBySeries(program: string, series: number, churn: number, catalog:
 /** etcd's own benchmark: how far the limit on writes lies below it. */
 export function etcdBenchmark(catalog: Catalog, {etcdBenchmarks}: Reference): Measured[] {
   const limit = limitRowOf("etcd-writes", catalog);
+  const limitSource = known(
+    catalog.sources.find(({id}) => id === limit.source),
+    limit.source
+  );
   const rows = etcdBenchmarks.filter(({id}) => id === "write-1000-leader");
   return rows.map(({id, value, source, section, note}) => ({
     id: `etcd-benchmarks-${id}`,
@@ -90,7 +94,7 @@ export function etcdBenchmark(catalog: Catalog, {etcdBenchmarks}: Reference): Me
     rows: [`etcdBenchmarks/${id}`],
     source,
     section,
-    fillings: {source: limit.source, note}
+    fillings: {source: limitSource.title, note}
   }));
 }
 
@@ -184,7 +188,7 @@ export function metal3(catalog: Catalog, {metal3Idle}: Reference): Measured[] {
     return {
       id: `metal3-idle-${name}`,
       figure: `metal3-idle/${name}`,
-      at: "1,000 one-machine clusters",
+      at: "1,000 single-machine clusters",
       measured: {"api-memory": meanMB / MB_PER_GB, etcd: meanMB}[name] ?? measured,
       predicted,
       rows: pods.map(({id}) => `metal3Idle/${id}`),
