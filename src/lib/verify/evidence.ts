@@ -6,7 +6,7 @@ export interface Evidence extends Estimate {
   readonly id: string;
   readonly system: string;
   readonly what: string;
-  /** Where it was measured, in words: "1,000 one-machine clusters". */
+  /** Where it was measured, in words: "1,000 single-machine clusters". */
   readonly at: string;
   readonly measured: number;
   readonly unit: string;
@@ -21,10 +21,10 @@ export interface Evidence extends Estimate {
   readonly note: string;
 }
 
-/** The error of a prediction in words: "+12 %", "−0.4 %". */
+/** The error of a prediction in words: "+12%", "−0.4%". */
 export function errorText(percent: number): string {
   const rounded = Math.abs(percent) < 10 ? Math.round(10 * percent) / 10 : Math.round(percent);
-  return `${rounded > 0 ? "+" : rounded < 0 ? "−" : ""}${Math.abs(rounded)} %`;
+  return `${rounded > 0 ? "+" : rounded < 0 ? "−" : ""}${Math.abs(rounded)}%`;
 }
 
 export function tallySentence(
