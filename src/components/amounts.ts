@@ -92,17 +92,18 @@ export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook):
   };
   const forget = () => {
     deleteBook(ownBook ?? "");
-    change({ownBook: undefined}, `${ownBook} is removed.`);
+    change({ownBook: undefined}, `Removed ${ownBook}.`);
   };
   const offer = (name: string, quote: {lines: readonly string[]; prices: Amounts}) => {
     const offered = Object.entries(quote.prices).map(([id, amount]) => `${id}: ${formatExact(amount)}`);
-    const use = () => change({priceBook: "onprem", prices: {...prices, ...quote.prices}}, `Servers are as in ${name}.`);
+    const use = () =>
+      change({priceBook: "onprem", prices: {...prices, ...quote.prices}}, `Using the server from ${name}.`);
     const button = html<HTMLElement>`<button type="button" onclick=${use}>Use this server</button>`;
     report(
       `${name} ${quote.lines[0]}:`,
       ...quote.lines.slice(1),
       ...offered,
-      "Prices are unchanged.",
+      "No prices were changed.",
       offered.length ? button : ""
     );
   };
@@ -122,23 +123,23 @@ export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook):
       const {book: read, unread} = openPriceBook(text, shipped, {name});
       const use = () => {
         saveBook(name, text);
-        const left = unread.length ? [`left out, as a price book has no such columns: ${unread.join(", ")}`] : [];
-        change({ownBook: name}, `Prices are those of ${[name, ...notes, ...left].join("; ")}.`);
+        const left = unread.length ? [`ignored unknown columns: ${unread.join(", ")}`] : [];
+        change({ownBook: name}, `Using prices from ${[name, ...notes, ...left].join("; ")}.`);
       };
       const doubts = [...priceDoubts(read, {}, shipped).values()];
       if (!doubts.length) return use();
       const confirm = html<HTMLElement>`<button type="button" onclick=${use}>Use ${name}</button>`;
       report(
         ...doubts.slice(0, 10).map((doubt) => `${doubt}.`),
-        "Prices are unchanged. If those are right, use them.",
+        "No prices were changed. If these values are correct, confirm to use them.",
         confirm
       );
     } catch (error) {
-      report(...`${chosen.name}: ${messageOf(error)}`.split("\n"), "Prices are unchanged.");
+      report(...`${chosen.name}: ${messageOf(error)}`.split("\n"), "No prices were changed.");
     }
   };
-  return html`<div><div class="row"><button type="button" onclick=${take}>These prices (CSV)</button>
-    ${fileButton("Use your own price book", "Price book file", open, TABLE_FILES)}
+  return html`<div><div class="row"><button type="button" onclick=${take}>Download price book (CSV)</button>
+    ${fileButton("Import a price book", "Price book file", open, TABLE_FILES)}
     ${ownBook ? html`<button type="button" onclick=${forget}>Remove ${ownBook}</button>` : ""}</div>${said}</div>`;
 }
 

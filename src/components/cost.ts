@@ -36,5 +36,5 @@ export function paidChart(books: ReturnType<typeof booksCompared>): HTMLElement 
     ]
   });
   const sums = formatList(ends.map(({book, usd}) => `${book} ${formatUsd(usd)}`));
-  return chart("USD paid after so many months, if the fleet stays as it is", options, `After five years: ${sums}.`);
+  return chart("Cumulative payments by month, without growth (USD)", options, `After five years: ${sums}.`);
 }

@@ -51,7 +51,7 @@ export function optionsInput(catalog: Catalog): Options {
     const saved = savedScenarios();
     const names = new Map([...chosen].map((query) => [query, query.slice(1, 60)]));
     const today = remembered("today"); // set by an earlier version, from which figures showed their difference
-    if (today) names.set(today, "Today's plan");
+    if (today) names.set(today, "Baseline plan");
     for (const {name, query} of saved.scenarios) names.set(query, name);
     const boxes = [...names].map(([query, name]) => {
       const toggle = (event: Event) => {
@@ -70,7 +70,7 @@ export function optionsInput(catalog: Catalog): Options {
     const offers = [...chosen].flatMap((query) =>
       readingsOf(query).map((one) => offer(query, names.get(query) ?? "", one))
     );
-    const none = html`<small>other layouts. To compare a plan of your own, choose More, then Save to compare.</small>`;
+    const none = html`<small>other layouts (default). To compare your own plan, open Settings and select Save to compare.</small>`;
     list.replaceChildren(...(boxes.length ? [...boxes, ...offers] : [none]));
   }
 

@@ -35,17 +35,19 @@ export function parseComparison(query: string, catalog: Catalog) {
   const twice = names.filter((name, index) => isOwn(name) && names.indexOf(name) < index);
   const unknown = [...new Set(names)].filter((name) => !isOwn(name));
   const problems = [
-    ...twice.map((name) => `${name} appears twice; the first one is used`),
+    ...twice.map((name) => `${name} appears twice; using the first value`),
     ...read.flatMap(({problems}, index) => problems.map((problem) => `scenario ${used[index]}: ${problem}`)),
     ...all
       .slice(MOST_COMPARED)
-      .map((one) => `scenario ${one}: at most ${MOST_COMPARED} scenarios can be compared; it was left out`),
+      .map((one) => `scenario ${one} was ignored: at most ${MOST_COMPARED} scenarios can be compared`),
     ...unknown.map((name) => `${quoted(name, 40)} is not part of a comparison and was ignored`)
   ];
   if (reason.length > MOST_REASON)
-    problems.push(`reason must be at most ${MOST_REASON} characters long, got ${reason.length}; the rest was cut off`);
+    problems.push(
+      `reason must be at most ${MOST_REASON} characters long, got ${reason.length}; the text was truncated`
+    );
   if (letter !== undefined && pick === undefined)
-    problems.push(`pick must be one of ${used.join(", ")}, got ${quoted(letter, 40)}; none is picked`);
+    problems.push(`pick must be one of ${used.join(", ")}, got ${quoted(letter, 40)}; no scenario is selected`);
   const comparison = {scenarios: read.map(({input}) => input), pick, reason: reason.slice(0, MOST_REASON)};
   return {comparison, problems, readings: read.map(({readings = []}) => readings)};
 }

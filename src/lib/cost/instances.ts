@@ -11,7 +11,7 @@ import {HOURS_PER_MONTH} from "../model/sums.js";
 import type {Value} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
 import type {Fillings} from "../text/fill.js";
-import {formatNumber} from "../text/format.js";
+import {formatList, formatNumber} from "../text/format.js";
 import {pricesOf, usdOf} from "./pricing.js";
 
 export interface Need {
@@ -370,30 +370,30 @@ function reasonOf(need: Need, shape: ShapeRow, takes: readonly string[], market:
   const {vcpu, memoryGiB, critical} = need;
   if (shape.memoryGiB < memoryGiB) return `${shape.memoryGiB} GiB < ${formatNumber(memoryGiB)} GiB`;
   if (shape.vcpu < vcpu) return `${shape.vcpu} vCPU < ${formatNumber(vcpu)} vCPU`;
-  if (critical && shape.sharedCores) return "shares its cores";
+  if (critical && shape.sharedCores) return "shared-core instance";
   if (!volumesKeepUp(need, shape))
-    return `volumes carry ${formatNumber(shape.volumeIops ?? 0)} IOPS < ${formatNumber(need.iops ?? 0)} IOPS`;
+    return `volume limit of ${formatNumber(shape.volumeIops ?? 0)} IOPS < ${formatNumber(need.iops ?? 0)} IOPS`;
   if (takes.some((volume) => shape.volumes.includes(volume))) return localReason(need, shape);
   return shape.localDisk === "" ? noVolume(need, market) : localReason(need, shape);
 }
 
 function localReason({storageGB, iops}: Need, {localDisk, localDiskGB, localIops}: ShapeRow): string {
-  if (localDisk === "temporary") return "local disk, temporary";
+  if (localDisk === "temporary") return "local disk is temporary";
   if ((localDiskGB ?? 0) < storageGB)
-    return `local disk, ${formatNumber(localDiskGB ?? 0)} GB < ${formatNumber(storageGB)} GB`;
-  if (localIops === null) return "local disk, IOPS not stated";
-  return `local disk, ${formatNumber(localIops)} IOPS < ${formatNumber(iops ?? 0)} IOPS`;
+    return `local disk has ${formatNumber(localDiskGB ?? 0)} GB < ${formatNumber(storageGB)} GB`;
+  if (localIops === null) return "local disk IOPS not published";
+  return `local disk has ${formatNumber(localIops)} IOPS < ${formatNumber(iops ?? 0)} IOPS`;
 }
 
 function noVolume({storageGB, iops, latencyMs}: Need, {unpricedVolumes, volumes}: Market): string {
   const [unpriced] = unpricedVolumes;
-  if (!volumes.length) return `no volume with a price${unpriced ? `, such as one of ${unpriced.label}` : ""}`;
+  if (!volumes.length) return `no priced volume type${unpriced ? ` (such as ${unpriced.label})` : ""}`;
   const what = [
     `${formatNumber(storageGB)} GB`,
     ...(iops === null ? [] : [`${formatNumber(iops)} IOPS`]),
-    ...(latencyMs === null ? [] : [`writes within ${formatNumber(latencyMs)} ms`])
+    ...(latencyMs === null ? [] : [`${formatNumber(latencyMs)} ms write latency`])
   ];
-  return `no volume of ${what.join(", ")}`;
+  return `no volume type that provides ${formatList(what)}`;
 }
 
 export interface NoFit {

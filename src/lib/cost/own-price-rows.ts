@@ -48,14 +48,14 @@ export const priceBookForm: TableForm = {
 
 function noHeader([first]: readonly DelimitedRow[], separator: string): string {
   const got = first ? JSON.stringify(first.cells.join(separator).slice(0, 60)) : "nothing";
-  return `row ${first?.number ?? 1}: must name the columns, id and usd among them, got ${got}: write id,usd above the prices`;
+  return `row ${first?.number ?? 1}: must be a header row that includes id and usd, got ${got}; add the line id,usd above the prices`;
 }
 
 /** The columns of a header by their places; what is no column of a price book is undefined. */
 function columnsOf(header: readonly string[], row: number): (OwnColumn | undefined)[] {
   const columns = header.map((cell) => ownColumns.find((known) => known === columnName(cell)));
   const twice = columns.find((column, index) => column && columns.indexOf(column) < index);
-  if (twice) throw new Error(`row ${row}: column ${twice} is there twice`);
+  if (twice) throw new Error(`row ${row}: column ${twice} appears twice`);
   return columns;
 }
 
@@ -130,7 +130,7 @@ export class OwnRow {
     const problems = this.problems.length;
     const value = this.requiredQuantity(column);
     if (value === 0 && this.problems.length === problems)
-      this.report(column, `must be a number above 0, got ${JSON.stringify(this.text(column))}`);
+      this.report(column, `must be a number greater than 0, got ${JSON.stringify(this.text(column))}`);
     return value;
   }
 
@@ -195,7 +195,7 @@ export function readOwnRows(text: string, problems: string[]) {
   };
   const own = below.map(({number, cells, width}) => {
     if (width < names.length || cells.length > names.length)
-      throw new Error(`row ${number}: ${width} cells, but the header has ${names.length}`);
+      throw new Error(`row ${number}: has ${width} cells, but the header has ${names.length}`);
     const named = columns.flatMap((column, i) => (column ? [[column, unguarded(cells[i] ?? "")] as const] : []));
     return new OwnRow(number, new Map(named), problems, written);
   });
@@ -229,14 +229,18 @@ export const isInstance = ({unit, item}: {readonly unit: string; readonly item: 
 /** Adds a price whose id the book does not have, with its instance and region where they are new too. */
 export function newPrice(row: OwnRow, id: string, parts: Parts): void {
   const provider = cloudProviders.find((known) => known === parts.base.id);
-  if (!provider) return void row.report("id", `${id} is not an input of the price book ${parts.base.id}`);
+  if (!provider)
+    return void row.report(
+      "id",
+      `${id} is not in the ${parts.base.id} price book; use an ID such as onprem/server-usd`
+    );
   if (!id.startsWith(`${provider}/`))
-    return void row.report("id", `must begin with ${provider}/, got ${JSON.stringify(id)}`);
+    return void row.report("id", `must start with ${provider}/, got ${JSON.stringify(id)}`);
   const price = readPrice(row, id);
   if (price.region && price.region !== "all") addRegion(row, price.region, provider, parts);
   if (isInstance(price)) addShape(row, price.item, provider, parts);
   const twin = parts.subjects.get(subject(price));
-  if (twin) row.report("id", `${twin} is the price of that already`);
+  if (twin) row.report("id", `duplicates ${twin}, which has the same region, item, term and price tier`);
   parts.subjects.set(subject(price), id);
   parts.prices.set(id, price);
 }

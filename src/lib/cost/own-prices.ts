@@ -53,14 +53,14 @@ function inputCells(input: CostInputRow): Partial<Record<OwnColumn, Cell>> {
  *
  * @throws Error that names row and column of what is wrong, ten times at most.
  */
-export function openPriceBook(text: string, base: PriceBook, {name = "own prices"} = {}) {
+export function openPriceBook(text: string, base: PriceBook, {name = "custom prices"} = {}) {
   const problems: string[] = [];
   const parts = partsOf(base);
   const {rows, unread} = readOwnRows(text, problems);
   const seen = new Set<string>();
   for (const row of rows) {
     const id = row.required("id");
-    if (seen.has(id)) row.report("id", `${id} is there twice`);
+    if (seen.has(id)) row.report("id", `${id} appears twice`);
     else if (id) applyRow(row, id, parts);
     seen.add(id);
   }
@@ -99,14 +99,14 @@ function changedInput(row: OwnRow, input: CostInputRow): CostInputRow {
   row.agree({unit: input.unit});
   const value = row.text("likely") ? "likely" : "usd"; // whoever writes two columns has no likely
   if (value === "likely" && row.text("usd"))
-    row.report("usd", "must be empty for an input: its value stands in likely");
+    row.report("usd", "must be empty for a parameter; put the value in the likely column");
   const {min, max, percent} = amountBounds(fields.prices, input.id);
   const bounds = {min, percent, unit: input.unit, ...(percent && {max})};
   const likely = row.requiredQuantity(value, bounds, input.likely);
   const low = row.quantity("low", bounds, input.low) ?? likely;
   const high = row.quantity("high", bounds, input.high) ?? likely;
   if (!row.isWrong && (low > likely || likely > high))
-    row.report("likely", `must lie between low and high, got ${low}, ${likely}, ${high}`);
+    row.report("likely", `must be between low (${low}) and high (${high}), got ${likely}`);
   const same = low === input.low && likely === input.likely && high === input.high;
   const {asOf: date, note: why, ...origin} = originOf(row, {...input, asOf: input.date, note: input.why}, same);
   return {...input, low, likely, high, date, why, ...origin};
@@ -164,7 +164,7 @@ export function priceEntries(book: PriceBook, today: string): PriceEntry[] {
 
 function priceEntry(row: PriceRow, stale: boolean) {
   const {id, item, region, usd, unit, asOf, confidence, kind, source, note, ratio, ratioOf} = row;
-  const derived = ratio === null ? "" : `${ratio} times ${ratioOf}`;
+  const derived = ratio === null ? "" : `${ratio} × ${ratioOf}`;
   const notes = [note, derived].filter(Boolean).join("; ");
   const where = [region === "all" ? "all regions" : region, row.term ?? "", tierText(row)].filter(Boolean).join(", ");
   return {id, what: item, where, region, usd, span: null, unit, asOf, stale, confidence, kind, source, note: notes};
@@ -172,7 +172,7 @@ function priceEntry(row: PriceRow, stale: boolean) {
 
 function tierText({above, upTo, allUpfront}: PriceRow): string {
   const tier = above || upTo !== null ? `above ${above}${upTo === null ? "" : ` up to ${upTo}`}` : "";
-  return [tier, allUpfront ? "paid at the start" : ""].filter(Boolean).join(", ");
+  return [tier, allUpfront ? "paid upfront" : ""].filter(Boolean).join(", ");
 }
 
 function inputEntry(row: CostInputRow, stale: boolean) {
@@ -187,10 +187,10 @@ function inputEntry(row: CostInputRow, stale: boolean) {
  */
 export function priceDoubt({what, where, usd: known, unit}: PriceEntry, usd: number, whose: string) {
   if (!isFarOff(usd, known)) return undefined;
-  const [times, than] = usd < known ? [known / usd, "less"] : [usd / known, "more"];
+  const [times, than] = usd < known ? [known / usd, "lower"] : [usd / known, "higher"];
   const name = [what, where].filter(Boolean).join(", ");
   const amount = (value: number) => [formatExact(value), unit].filter(Boolean).join(" ");
-  return `${name}: ${amount(usd)} is ${formatNumber(Math.round(times))} times ${than} than ${whose} ${amount(known)}`;
+  return `${name}: ${amount(usd)} is ${formatNumber(Math.round(times))}× ${than} than ${whose} ${amount(known)}`;
 }
 
 /** The doubts about the prices in use by their ids: those of a book of one's own, and those that a scenario changes. */
@@ -213,11 +213,11 @@ function doubtOf(known: PriceEntry, {usd, low, high}: {readonly usd: number; low
 }
 
 export const priceFilters = {
-  regions: "of the regions in use",
-  used: "that this plan pays",
-  changed: "that are changed",
-  stale: "older than a year, or undated",
-  all: "of all regions"
+  regions: "In this plan's regions",
+  used: "Used by this plan",
+  changed: "Overridden",
+  stale: "Over a year old or undated",
+  all: "All"
 } as const;
 type PriceFilter = keyof typeof priceFilters;
 

@@ -44,7 +44,7 @@ const inTierText = (quantity: string, {above, upTo}: Tier) => {
 
 /** So much for each machine, and for each of the equal parts that it is bought in. */
 const forMachines = (parts: number, ...quantity: string[]) =>
-  formula(["{machines}", ...(parts === 1 ? [] : [`${parts} parts`]), ...quantity].join(" × "));
+  formula(["{instances}", ...(parts === 1 ? [] : [`${parts} parts`]), ...quantity].join(" × "));
 
 export const partText = (name: string, parts: number) => (parts === 1 ? `{${name}}` : `{${name}} / ${parts}`);
 
@@ -68,7 +68,7 @@ function findPurchases(candidate: Candidate, need: Need, market: Market): Purcha
 function systemPurchases(volume: PricedVolume, {sizeGiB}: DiskChoice, parts: number): Purchase[] {
   if (volume.disk.length)
     return named("system", volume.disk, () => ({each: parts, rule: forMachines(parts), terms: []}));
-  const size = wholeGiB(volume.volume.minGiB, "{GB of the system}");
+  const size = wholeGiB(volume.volume.minGiB, "{boot disk GB}");
   return named("system", volume.capacity, (row) => ({
     each: parts * inTier(sizeGiB, row),
     rule: forMachines(parts, inTierText(size, row)),
@@ -87,7 +87,7 @@ function volumePurchases(volume: PricedVolume, {parts, disk}: Candidate, need: N
   if (disk.extraIops === 0) return capacity;
   const iops = named("iops", volume.iops, (row) => ({
     each: parts * inTier((need.iops ?? 0) / parts, row),
-    rule: forMachines(parts, inTierText(partText("IOPS for each", parts), row)),
+    rule: forMachines(parts, inTierText(partText("IOPS per instance", parts), row)),
     terms: ["iops"]
   }));
   return [...capacity, ...iops];
@@ -139,7 +139,7 @@ function unitPriceOf({row, offer}: Purchase, pricing: Pricing): Value {
   const price = priceOf(row, pricing);
   if (!offer?.discounted) return price;
   const {book} = pricing;
-  const label = `Price of ${row.item} in ${row.region} for a full month`;
+  const label = `Price of ${row.item} in ${row.region} with sustained use discount`;
   const discount = fromTable(priceFile(book.id, "shapes"), offer.shape, "sustainedUse");
   return figure(label, row.unit)`{price}${price} × (1 − {discount}${discount})`;
 }
@@ -150,7 +150,7 @@ function upfrontOf(bought: Range<Purchase>, unitPrice: Range<Value>, quantity: R
   return eachBound((end) => {
     const bound = bought[end].row.allUpfront ? end : "plan";
     const months = bought[bound].row.term === "3yr" ? 3 * MONTHS_PER_YEAR : MONTHS_PER_YEAR;
-    const rule = formula(`{price of an hour} × {hours a month} × ${months} months, to the cent`);
-    return figure("Paid at the start", "USD", rule, unitPrice[bound], quantity[bound]);
+    const rule = formula(`{hourly price} × {hours per month} × ${months} months, to the cent`);
+    return figure("Upfront (CapEx)", "USD", rule, unitPrice[bound], quantity[bound]);
   });
 }

@@ -4,7 +4,16 @@ import {formula, type Rule} from "../model/formula.js";
 import {once} from "../model/once.js";
 import {cents, fractionOf, product, sum} from "../model/sums.js";
 import {choose, figure, fromScenario, type Value} from "../model/value.js";
-import {type CostLineValues, costInput, hostInput, inputRow, ownSource, type Pricing, pricedLine} from "./pricing.js";
+import {
+  type CostLineValues,
+  costInput,
+  hostInput,
+  inputRow,
+  itemName,
+  ownSource,
+  type Pricing,
+  pricedLine
+} from "./pricing.js";
 
 export type Host = ReturnType<typeof hostOf>;
 
@@ -44,14 +53,14 @@ export const withServer = once((server: string | undefined, catalog: Catalog): C
   return {...catalog, prices: {...prices, server}};
 });
 
-const leftOver = formula("max(0, {all} − {storage controller} − {hypervisor})");
+const leftOver = formula("max(0, {total} − {storage controller} − {hypervisor})");
 
 /** What disks hold of data, of which each block is there several times; a block is there at least once. */
-const usableDisk = formula("{raw TB} × 1000 / max(1, {copies}) × {share to fill}");
+const usableDisk = formula("{raw TB} × 1000 / max(1, {replicas}) × {maximum fill ratio}");
 
 /** Average power of a host in W. Source: coefficients of Cloud Carbon Footprint, put together by us. */
 const hostWatts = formula(
-  "{cores} × {threads of a core} × ({idle W} + min(1, {share busy}) × ({busy W} − {idle W})) + {GiB} × {W/GiB} + {TB} × {W/TB}"
+  "{cores} × {threads per core} × ({idle W} + min(1, {CPU utilization}) × ({busy W} − {idle W})) + {GiB} × {W/GiB} + {TB} × {W/TB}"
 );
 
 /** A host as the price book's inputs describe it, with hard drives for object storage where it is to have some. */
@@ -59,16 +68,16 @@ export function hostOf(pricing: Pricing, size = "", hasDrives = false) {
   const from = (label: string, unit: string, rule: Rule, ...names: string[]) =>
     figure(label, unit, rule, ...names.map((name) => serverInput(name, size, pricing)));
   const left = (what: string, unit: string, name: string) =>
-    from(`${what} of a host for machines`, unit, leftOver, name, `cvm-${name}`, `host-reserve-${name}`);
+    from(`${what} available to VMs per host`, unit, leftOver, name, `cvm-${name}`, `host-reserve-${name}`);
   return {
     cores: left("Cores", "cores", "cores"),
     memoryGiB: left("Memory", "GiB", "memory-gib"),
-    diskGB: from("Disk of a host for data", "GB", usableDisk, "disk-tb", "replication-factor", "fill-limit"),
+    diskGB: from("Usable disk per host", "GB", usableDisk, "disk-tb", "replication-factor", "fill-limit"),
     drivesGB: hasDrives
-      ? from("Hard drives of a host for data", "GB", usableDisk, "drives-tb", "replication-factor", "fill-limit")
-      : fromScenario("hosts", "Hard drives of a host", "GB", 0),
+      ? from("Usable hard drive capacity per host", "GB", usableDisk, "drives-tb", "replication-factor", "fill-limit")
+      : fromScenario("hosts", "Hard drive capacity per host", "GB", 0),
     iops: costInput("onprem/disk-iops", pricing),
-    watts: from("Power of a host", "W", hostWatts, ...processorInputs, ...otherInputs)
+    watts: from("Power draw per host", "W", hostWatts, ...processorInputs, ...otherInputs)
   };
 }
 
@@ -84,7 +93,7 @@ interface Equipment {
 
 export function drivesOf(pricing: Pricing): Equipment {
   const input = (name: string) => hostInput(name, pricing);
-  const watts = figure("Power of the hard drives of a server", "W")`
+  const watts = figure("Hard drive power draw per server", "W")`
     {TB}${input("drives-tb")} × {W/TB}${input("watts-per-drives-tb")}`;
   return {price: input("drives-usd"), watts, support: input("support-rate")};
 }
@@ -97,47 +106,47 @@ function supportRate(size: string, pricing: Pricing): Value {
   return costInput(!isSaid && pricing.book.host.some(({id}) => id === own) ? own : usual.id, pricing);
 }
 
-const yearlyShare = formula("{price} × {share in a year} / 12");
+const yearlyShare = formula("{price} × {annual rate} / 12");
 
 export function hostMonth(host: Host, size: string, pricing: Pricing): Value {
   const input = (name: string) => serverInput(name, size, pricing);
   const rate = input("licence-usd-per-core");
-  const licences = figure("Licences a month", "USD/month", yearlyShare, input("cores"), rate);
+  const licences = figure("Licenses per month", "USD/month", yearlyShare, input("cores"), rate);
   const support = supportRate(size, pricing);
-  return monthOf("A host", {price: input("server-usd"), watts: host.watts, support}, pricing, licences);
+  return monthOf("Host cost", {price: input("server-usd"), watts: host.watts, support}, pricing, licences);
 }
 
 /** The part of a host's month that is its price, which is paid when it is bought. */
 export function priceInMonth(pricing: Pricing): Value {
   const [price, months] = [serverInput("server-usd", "", pricing), costInput("onprem/amortisation-months", pricing)];
-  const share = figure("Price a month", "USD/month", monthlyDepreciation, price, months);
-  return figure("Price in a month", "ratio", fractionOf, share, hostMonth(hostOf(pricing), "", pricing));
+  const share = figure("Depreciation per month", "USD/month", monthlyDepreciation, price, months);
+  return figure("Depreciation share of host cost", "ratio", fractionOf, share, hostMonth(hostOf(pricing), "", pricing));
 }
 
 export function drivesMonth(pricing: Pricing): Value {
-  return monthOf("Hard drives of a server", drivesOf(pricing), pricing);
+  return monthOf("Hard drive cost", drivesOf(pricing), pricing);
 }
 
 /** A price in parts of a month; less than a month is no time to pay off. */
-const monthlyDepreciation = formula("{price} / max(1, {months})");
+const monthlyDepreciation = formula("{price} / max(1, {depreciation months})");
 
-const kilowatts = formula("{hosts} × {W of a host} / 1000");
+const kilowatts = formula("{hosts} × {W per host} / 1000");
 
-const kilowattHours = formula("{hosts} × {W of a host} / 1000 × 730 × {PUE}");
+const kilowattHours = formula("{hosts} × {W per host} / 1000 × 730 × {PUE}");
 
 function monthOf(name: string, {price, watts, support}: Equipment, pricing: Pricing, ...more: Value[]): Value {
   const input = (id: string) => hostInput(id, pricing);
-  const usd = (what: string, rule: Rule, ...terms: Value[]) => figure(`${what} a month`, "USD/month", rule, ...terms);
+  const usd = (what: string, rule: Rule, ...terms: Value[]) => figure(`${what} per month`, "USD/month", rule, ...terms);
   const one = fromScenario("hosts", "One host", "hosts", 1);
-  const energy = figure("Energy a month", "kWh", kilowattHours, one, watts, input("pue"));
+  const energy = figure("Energy per month", "kWh", kilowattHours, one, watts, input("pue"));
   return usd(
     name,
     sum,
-    usd("Price", monthlyDepreciation, price, input("amortisation-months")),
+    usd("Depreciation", monthlyDepreciation, price, input("amortisation-months")),
     usd("Support", yearlyShare, price, support),
     ...more,
     usd("Electricity", product, energy, input("usd-per-kwh")),
-    usd("Space", product, figure("Power", "kW", kilowatts, one, watts), input("usd-per-kw-month"))
+    usd("Rack space", product, figure("Power", "kW", kilowatts, one, watts), input("usd-per-kw-month"))
   );
 }
 
@@ -152,7 +161,7 @@ export function serverLines(
 ): CostLineValues[] {
   const input = (name: string) => serverInput(name, size, pricing);
   const rate = input("licence-usd-per-core");
-  const licence = figure("Licences of a server a month", "USD/host-month", yearlyShare, input("cores"), rate);
+  const licence = figure("Monthly license cost per server", "USD/host-month", yearlyShare, input("cores"), rate);
   const on = {kind: "licence", item: "Licences", priced: "licence-usd-per-core", unit: "host-month"} as const;
   const licences = {...on, id: `region${site.place}/licence`, region: site.region};
   const hasLicence = choose((usd) => usd > 0, licence);
@@ -182,11 +191,17 @@ function linesOf(
   };
   const unit = "host-month";
   const supportName = kind === "server" ? "Support" : "Support of hard drives";
-  const perMonth = figure(`${item} a month`, `USD/${unit}`, monthlyDepreciation, price, input("amortisation-months"));
-  const support = figure("Support a month", `USD/${unit}`, yearlyShare, price, rate);
-  const energy = over("Energy a month", "kWh", kilowattHours, watts, input("pue"));
-  const power = over(kind === "server" ? "Power of the hosts" : "Power of the hard drives", "kW", kilowatts, watts);
-  const upfront = figure(`${item}, bought`, "USD", cents, price, count);
+  const perMonth = figure(
+    `${itemName(item)}: depreciation per month`,
+    `USD/${unit}`,
+    monthlyDepreciation,
+    price,
+    input("amortisation-months")
+  );
+  const support = figure("Support per month", `USD/${unit}`, yearlyShare, price, rate);
+  const energy = over("Energy per month", "kWh", kilowattHours, watts, input("pue"));
+  const power = over(kind === "server" ? "Server power draw" : "Hard drive power draw", "kW", kilowatts, watts);
+  const upfront = figure(`${itemName(item)}: upfront cost`, "USD", cents, price, count);
   return [
     {...line({kind, item, priced, unit}, perMonth, count), upfront},
     line({kind: "support", item: supportName, priced: "support-rate", unit}, support, count),

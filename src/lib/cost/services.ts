@@ -31,7 +31,7 @@ interface Use {
 const paid = ({line, place, pricing}: Use, item: string, part: string, kind: CostKind, used: Term) =>
   serviceLines(pricesOf(pricing.book, place, item), onLine(line, part, kind), used, pricing);
 
-const hoursOf = (what: string, count: Value) => figure(`Hours of ${what}`, "h")`{count}${count} × 730 h`;
+const hoursOf = (what: string, count: Value) => figure(`Hours per month (${what})`, "h")`{count}${count} × 730 h`;
 
 /**
  * Object storage with its requests. Compactor and stores ask for every block again and again, however small it is, and each
@@ -40,20 +40,20 @@ const hoursOf = (what: string, count: Value) => figure(`Hours of ${what}`, "h")`
 export function storageLines(use: Use, objectTB: Range<Value>) {
   const {line, plan, place, pricing} = use;
   const {input, rule, constant} = contextOf(pricing.scenario, pricing.catalog);
-  const days = figure("Days that blocks are kept", "days")`
-    {retention}${input("objectRetentionDays")} + {until they are deleted}${constant("object-days-beyond")}`;
+  const days = figure("Block lifetime", "days")`
+    {retention}${input("objectRetentionDays")} + {deletion delay}${constant("object-days-beyond")}`;
   const blocks = figure("Blocks in object storage", "blocks")`
     {management clusters}${plan.management.clusters} × {replicas}${rule("prometheus-replicas")}
-    × ({resolutions}${input("resolutions")} × {days}${days} / {days of a block}${rule("compactor-days")}
-    + {recent}${trafficInput("recent-blocks", pricing)})`;
+    × ({resolutions}${input("resolutions")} × {days}${days} / {days per block}${rule("compactor-days")}
+    + {recent blocks}${trafficInput("recent-blocks", pricing)})`;
   const storeLines = plan.bill.filter(({role}) => role === "thanos-store");
   const stores = sumOver("Thanos stores", "instances", storeLines, ({instances, nodes}) => instances ?? nodes.plan);
-  const reads = figure("Reads of object storage a month", "thousand requests")`
-    {blocks}${blocks} × ({by the compactor}${trafficInput("compactor-reads", pricing)}
-    + {stores}${stores} × {by each}${trafficInput("store-reads", pricing)}) × 730 / 1000`;
-  const writes = figure("Writes and lists of object storage a month", "thousand requests")`
-    ({lists an hour}${trafficInput("lists", pricing)} + {TB}${objectTB} / ({days}${days.likely} × 24)
-    × {writes for each}${trafficInput("writes-per-tb", pricing)}) × 730 / 1000`;
+  const reads = figure("Object storage reads per month", "thousand requests")`
+    {blocks}${blocks} × ({compactor reads}${trafficInput("compactor-reads", pricing)}
+    + {stores}${stores} × {reads per store}${trafficInput("store-reads", pricing)}) × 730 / 1000`;
+  const writes = figure("Object storage write and list requests per month", "thousand requests")`
+    ({list requests per hour}${trafficInput("lists", pricing)} + {TB}${objectTB} / ({days}${days.likely} × 24)
+    × {writes per TB}${trafficInput("writes-per-tb", pricing)}) × 730 / 1000`;
   const gib = figure("Object storage", "GiB-month")`1000 × {TB}${objectTB} / 1.073741824`;
   const capacity = pricesOf(pricing.book, place, "object/capacity");
   return [
@@ -66,10 +66,7 @@ export function storageLines(use: Use, objectTB: Range<Value>) {
 /** The fee of an old version takes the place of the usual one; that of a larger tier comes on top, for management clusters. */
 export function feeLines(use: Use) {
   const {extendedSupport, controlPlaneTier: tier} = use.pricing.scenario;
-  const hours = hoursOf(
-    "a managed control plane",
-    fromScenario("managedControlPlane", "Managed control planes", "", 1)
-  );
+  const hours = hoursOf("managed control plane", fromScenario("managedControlPlane", "Managed control planes", "", 1));
   const fee = (name: string, part = "fee") => paid(use, `control-plane/${name}`, part, "fee", hours);
   const extended = extendedSupport ? fee("extended") : [];
   const isLarger = tier !== "standard" && use.line.managementCluster !== null;
@@ -90,14 +87,14 @@ export function networkLines(use: Use) {
     const {managementClusters, canary} = use.plan.demand;
     const load = managementClusters.find(({id}) => id === managementCluster) ?? canary;
     const hosted =
-      (load && hostedClusters(load, context)) ?? fromScenario("classes", "None is hosted here", "clusters", 0);
-    const balancers = figure("Load balancers of hosted control planes", "load balancers")`
-      max(1, ceil({of each}${eachOf("balancers", context)} × {control planes}${hosted}))`;
+      (load && hostedClusters(load, context)) ?? fromScenario("classes", "No hosted control planes", "clusters", 0);
+    const balancers = figure("Load balancers for hosted control planes", "load balancers")`
+      max(1, ceil({load balancers per control plane}${eachOf("balancers", context)} × {control planes}${hosted}))`;
     return rented("load-balancer", balancers);
   }
   const ofBook = `nat-gateways-${book.id}`;
   const gateways = context.rule(catalog.rules.some(({id}) => id === ofBook) ? ofBook : "nat-gateways");
-  const balancer = fromScenario("managementClusters", "Load balancers of a management cluster", "", 1);
+  const balancer = fromScenario("managementClusters", "Load balancers per management cluster", "", 1);
   return [
     ...(scenario.managedControlPlane ? [] : rented("load-balancer", balancer)),
     ...rented("nat-gateway", gateways),
@@ -114,7 +111,7 @@ export function metricsLines(pricing: Pricing): PricedLines {
   if (!tiers.length)
     return {lines: [], unpriced: [{lineId: "metrics", region: GLOBAL, message, field: "managedMetrics"}]};
   const context = contextOf(scenario, catalog);
-  const samples = figure("Samples a month", "million samples")`
+  const samples = figure("Samples per month", "million samples")`
     {series}${sentSeries(fleetLoad(context), context)} / {scrape interval in s}${context.input("scrapeSeconds")}
     × 2628000 / 1,000,000`;
   return {lines: serviceLines(tiers, onFleet("metrics", "metrics", GLOBAL), samples, pricing), unpriced: []};

@@ -69,8 +69,8 @@ function toFirst(site: Site): Sent[] {
   const sent: Sent[] = [];
   if (plan.bill.some(({role}) => role === "object-storage")) {
     const stored = sumOver("Metrics stored", "GB", managers, ({prometheusDiskGB}) => prometheusDiskGB);
-    const queries = figure("Metrics queried a month", "GiB")`
-      {share}${trafficInput("queried-share", site)} × {GB stored}${stored} / 1.073741824`;
+    const queries = figure("Metrics queried per month", "GiB")`
+      {share queried}${trafficInput("queried-share", site)} × {GB stored}${stored} / 1.073741824`;
     if (region === first) return [["zone-queries", acrossZones(queries, site)]];
     const blocks = samplesOf("Blocks uploaded", storedSeries(managers), constantOf("bytes-per-sample", catalog), site);
     sent.push(["upload", blocks, first], ["queries", queries, first]);
@@ -78,10 +78,10 @@ function toFirst(site: Site): Sent[] {
   if (region === first || !plan.bill.some((line) => line.region === GLOBAL)) return sent;
   const clusters = plan.management.regions.find(({name}) => name === region)?.managementClusters ?? 0;
   const pulls = figure("Repositories and images pulled", "GiB")`
-    {management clusters}${clusters} × {GB}${trafficInput("sync-gb-per-management-cluster", site)} / 1.073741824`;
+    {management clusters}${clusters} × {GB per cluster}${trafficInput("sync-gb-per-management-cluster", site)} / 1.073741824`;
   return [
     ...sent,
-    ["controller", watchesOf("Fleet controller", clusters, site), first],
+    ["controller", watchesOf("Fleet controller traffic", clusters, site), first],
     ["sync", pulls, region, first]
   ];
 }
@@ -92,12 +92,17 @@ function betweenZones(site: Site): Sent[] {
   const scraped = samplesOf("Samples scraped", ownSeries(managers, site), trafficInput("bytes-per-scrape", site), site);
   const scrapes: Sent = ["scrapes", acrossZones(scraped, site)];
   if (scenario.managedControlPlane) return [scrapes];
-  const replication = sumOver("Replication of etcd a month", "GiB", managers, ({id, steadyWritesPerSecond}) => {
-    const members = plan.bill.find(({managementCluster, hostsEtcd}) => hostsEtcd && managementCluster === id)?.nodes;
-    return figure("Replication of etcd", "GiB")`
-      {writes/s}${steadyWritesPerSecond} × 2628000 × {kB for each}${trafficInput("kb-per-write", site)} × 1000 / 2^30
+  const replication = sumOver(
+    "Total etcd replication traffic per month",
+    "GiB",
+    managers,
+    ({id, steadyWritesPerSecond}) => {
+      const members = plan.bill.find(({managementCluster, hostsEtcd}) => hostsEtcd && managementCluster === id)?.nodes;
+      return figure("etcd replication traffic per month", "GiB")`
+      {writes/s}${steadyWritesPerSecond} × 2628000 × {kB per write}${trafficInput("kb-per-write", site)} × 1000 / 2^30
       × max(0, {members}${members ?? 1} − 1)`;
-  });
+    }
+  );
   return [["etcd", replication], scrapes];
 }
 
@@ -115,14 +120,12 @@ function toManagers(site: Site): Sent[] {
     );
     const further = index ? `/${index + 1}` : "";
     const watches: Sent[] =
-      to === region
-        ? []
-        : [[`managed${further}`, watchesOf("Workload clusters managed from another region", clusters, site), to]];
+      to === region ? [] : [[`managed${further}`, watchesOf("Cross-region management traffic", clusters, site), to]];
     if (!scenario.centraliseMetrics) return watches;
     const managers = managersIn(to, plan);
-    const series = figure("Series of these workload clusters", "series")`
+    const series = figure("Series from this region's workload clusters", "series")`
       max(0, {stored}${storedSeries(managers)} − {scraped}${ownSeries(managers, site)})
-      × {clusters}${clusters} / max(1, {of all}${count(`managed from ${to}`, managed)})`;
+      × {clusters}${clusters} / max(1, {all managed clusters}${count(`managed from ${to}`, managed)})`;
     const written = samplesOf("Samples written", series, trafficInput("bytes-per-remote-write", site), site);
     return [
       ...watches,
@@ -136,17 +139,17 @@ const storedSeries = (managers: readonly DemandValues[]) =>
 
 function ownSeries(managers: readonly DemandValues[], {context}: Site): Term {
   const nodes = ownNodes(context);
-  return sumOver("Series that they scrape", "series", managers, ({capiSeries}) =>
-    sumValues("Series that it scrapes", "series", scrapedSeries(capiSeries, nodes, context))
+  return sumOver("Total series scraped", "series", managers, ({capiSeries}) =>
+    sumValues("Series scraped per management cluster", "series", scrapedSeries(capiSeries, nodes, context))
   );
 }
 
 /** Senders and receivers are spread evenly over the zones. */
-const acrossZones = (gib: Term, {catalog}: Site) => figure("Of that between zones", "GiB")`
+const acrossZones = (gib: Term, {catalog}: Site) => figure("Cross-zone traffic", "GiB")`
   {GiB}${gib} × ({zones}${layoutConstant("sites", catalog).likely} − 1) / {zones}`;
 
 /** Each replica of Prometheus gets every sample. */
-const samplesOf = (label: string, series: Term, bytes: Term, {context}: Site) => figure(`${label} a month`, "GiB")`
+const samplesOf = (label: string, series: Term, bytes: Term, {context}: Site) => figure(`${label} per month`, "GiB")`
   {series}${series} / {scrape interval in s}${context.input("scrapeSeconds")} × 2628000 × {bytes per sample}${bytes}
   × {replicas}${context.rule("prometheus-replicas")} / 2^30`;
 
@@ -175,7 +178,9 @@ function linesOf(flow: Flow, pricing: Pricing): PricedLines {
   if (!tiers.length) return {lines: [], unpriced: [unpriced(flow, {place: from, item}, "prices", pricing)]};
   // between zones some providers charge the sender and the receiver
   const isTwice = tiers[0]?.unit === "USD/GiB at each end";
-  const gib = isTwice ? figure("Traffic paid for", "GiB")`2 × {GiB}${flow.gib}, paid at both ends` : flow.gib;
+  const gib = isTwice
+    ? figure("Billed traffic", "GiB")`2 × {GiB}${flow.gib}, billed to both sender and receiver`
+    : flow.gib;
   return {lines: serviceLines(tiers, onFleet(flow.id, "transfer", flow.from), gib, pricing), unpriced: []};
 }
 

@@ -18,11 +18,11 @@ export function parseUncertainty(query: string) {
     if (key === "draws" || key === "seed") {
       const read = readRiskField(key, text);
       if ("value" in read) numbers[key] = read.value;
-      else problems.push(`${name} ${read.problem}; ${certainAsData[key]} is used`);
-    } else if (Object.hasOwn(marks, key)) problems.push(`${name} appears twice; the first one is used`);
+      else problems.push(`${name} ${read.problem}; using ${certainAsData[key]} instead`);
+    } else if (Object.hasOwn(marks, key)) problems.push(`${name} appears twice; using the first value`);
     else {
       const read = parseSpread(text, key);
-      if ("problem" in read) problems.push(`${name} ${read.problem}; it was left as the plan has it`);
+      if ("problem" in read) problems.push(`${name} ${read.problem}; using the plan's default`);
       else Object.defineProperty(marks, key, {value: read.spread, enumerable: true});
     }
   }

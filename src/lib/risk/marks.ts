@@ -20,7 +20,8 @@ type ReadSpread = {readonly spread: Spread} | {readonly problem: string};
 export function parseSpread(text: string, id = ""): ReadSpread {
   const isQuantiles = /^p/i.test(text.trim());
   const words = text.trim().replace(/^p/i, "").split("~");
-  const form = "must be low~likely~high, Pp10~p50~p90 or one number";
+  const form =
+    "must be low~likely~high (250~300~400), P10~P50~P90 with one leading P (P250~300~400) or a single number";
   if (words.length !== 3 && (words.length !== 1 || isQuantiles)) return {problem: `${form}, got ${quoted(text, 40)}`};
   const numbers: number[] = [];
   for (const word of words) {
@@ -49,14 +50,14 @@ function readFigure(text: string, id: string, options: NumberOptions): ReadNumbe
 export function spreadProblemIn(id: string, spread: Spread, parameters: readonly Parameter[]): string | undefined {
   const parameter = parameters.find((other) => other.id === id) ?? markAlone(id);
   if (!parameter)
-    return `is not a parameter of this plan; its kind must be one of ${parameterKinds.join(", ")}, as in input/clusters`;
+    return `is not a parameter of this plan; use an ID such as input/clusters, starting with one of ${parameterKinds.join(", ")}`;
   const {min, max} = boundsOf(parameter);
   const [least, , most] = pointsOf(spread);
   const outside = [least, most].find((value) => value < min || value > max);
   if (outside === undefined) return undefined;
   return Number.isFinite(max)
     ? `must be from ${min} to ${max}, got ${outside}`
-    : `must not be below ${min}, got ${outside}`;
+    : `must be at least ${min}, got ${outside}`;
 }
 
 /** Rates of growth, and inputs that follow others unless they are set, are no parameters before they are marked. */
@@ -71,7 +72,7 @@ export function validSpreads(marks: UserSpreads, parameters: readonly Parameter[
   const problems: string[] = [];
   const kept = Object.entries(marks).filter(([id, spread]) => {
     const problem = spreadProblemIn(id, spread, parameters);
-    if (problem) problems.push(`u.${id} ${problem}; it was left as the plan has it`);
+    if (problem) problems.push(`u.${id} ${problem}; using the plan's default`);
     return !problem;
   });
   return {marks: Object.fromEntries(kept), problems};

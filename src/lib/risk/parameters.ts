@@ -141,13 +141,13 @@ function guideParameters(figures: Figures, catalog: Catalog): Parameter[] {
   const edition = editionRow(figures.scenario.edition, catalog);
   if (!edition?.overheadHigh) return rows;
   const {value} = rowById(catalog.rules, "edition-plan-share", "rules.csv");
-  return [...rows, guideParameter(edition, `edition/${edition.id}`, `Overhead of ${edition.label}`, value)];
+  return [...rows, guideParameter(edition, `edition/${edition.id}`, `${edition.label} overhead`, value)];
 }
 
 function guideParameter(row: SourcedRow, id: string, what: string, likely: number): Parameter {
   const {source, section} = row;
-  const label = `${what}, place in the guide's range`;
-  const why = "Any place in the range; likeliest where the plan takes it";
+  const label = `${what}: position in the guide's range`;
+  const why = "Can be anywhere in the range; the value that the plan uses is the most likely";
   const place = {id, label, unit: "", low: 0, likely, high: 1, source, section, why};
   return parameterOf(place, "guide", {way: "share", row});
 }

@@ -34,7 +34,7 @@ export function spreadProblem(spread: Spread): string | undefined {
   if (missing >= 0) return `must have a number for ${names[missing]}, got ${points[missing]}`;
   const at = points.findIndex((point, index) => index > 0 && point < (points[index - 1] ?? point));
   if (at < 0) return undefined;
-  return `must have ${names[at - 1]} at most ${names[at]}, got ${points[at - 1]} and ${points[at]}`;
+  return `must have ${names[at - 1]} no greater than ${names[at]}, got ${points[at - 1]} and ${points[at]}`;
 }
 
 /**

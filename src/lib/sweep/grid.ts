@@ -26,7 +26,7 @@ export function gridProblem(grid: Pick<Grid, "axes">): string | undefined {
   const size = gridSize(grid);
   if (size <= MOST_SCENARIOS) return undefined;
   const axes = grid.axes.map(({flag, points}) => `--${flag} (${formatNumber(points.length)})`).join(" × ");
-  return `${axes} must give at most ${formatNumber(MOST_SCENARIOS)} scenarios, got ${formatNumber(size)}`;
+  return `${axes} must produce at most ${formatNumber(MOST_SCENARIOS)} scenarios, got ${formatNumber(size)}`;
 }
 
 export function scenarioAt({axes, fixed}: Grid, place: number): ScenarioInput {
@@ -82,7 +82,7 @@ function listValues(field: Field, text: string): unknown[] {
   if (parts.some((part) => /^0\d/.test(part))) refuse("must be comma-separated, without commas inside numbers", text);
   if (field.type === "number" && isUnclear(field, text))
     throw new Error(
-      `can be ${text.replaceAll(",", "")} or ${parts.join(" and ")}: write the one, or blanks behind the commas`
+      `is ambiguous: write ${text.replaceAll(",", "")} for one number, or "${parts.join(", ")}" for a list`
     );
   return parts.map((part) => accepted(parseField(field, part)));
 }
@@ -108,9 +108,9 @@ function rangeValues(field: NumberField, text: string) {
   if (low === undefined || high === undefined)
     refuse("must be a list such as 1,2,3 or a range such as 1..100, 1..100/lin10 or 1..100/log10", text);
   const [from, to, isLog] = [endOf(field, low), endOf(field, high), spacing === "log"];
-  if (points === undefined && !field.whole) refuse(`must say how many points, such as ${text}/10`, text);
-  if (from > to) refuse("must have a range that rises", text);
-  if (isLog && from === 0) refuse("must have a logarithmic range that begins above 0", text);
+  if (points === undefined && !field.whole) refuse(`must include the number of points, such as ${text}/10`, text);
+  if (from > to) refuse("must be an ascending range, such as 1..100", text);
+  if (isLog && from === 0) refuse("must start above 0 for a logarithmic range, such as 1..100/log10", text);
   const asked = Number(points ?? to - from + 1);
   const [least, most] = [from === to ? 1 : 2, isLog ? MOST_ROOTS : MOST_SCENARIOS];
   if (asked < least || asked > most)
@@ -122,7 +122,7 @@ function rangeValues(field: NumberField, text: string) {
 function endOf(field: NumberField, text: string): number {
   const value = accepted(parseField(field, text.trim()));
   if (typeof value === "number" && value === Number(value.toFixed(DECIMALS))) return value;
-  return refuse(`must have numbers of at most ${DECIMALS} decimals at the ends of a range`, text);
+  return refuse(`must have at most ${DECIMALS} decimal places at each end of a range`, text);
 }
 
 type Spacing = "lin" | "log";

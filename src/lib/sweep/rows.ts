@@ -169,7 +169,7 @@ export const whole: Shard = {index: 1, of: 1};
 export function parseShard(text: string): Shard {
   const [, index = 0, of = 0] = /^(\d+)\/(\d+)$/.exec(text.trim())?.map(Number) ?? [];
   if (index >= 1 && index <= of && of <= MOST_SCENARIOS) return {index, of};
-  return refuse(`must be i/n with whole numbers, i from 1 to n and n from 1 to ${MOST_SCENARIOS}`, text);
+  return refuse(`must be i/n, such as 2/4, with integers 1 ≤ i ≤ n ≤ ${MOST_SCENARIOS}`, text);
 }
 
 /** The places from `from` up to, but without, `to` that a shard has of so many: sizes differ by one at most. */
