@@ -5,7 +5,7 @@ import type {Cost} from "../lib/cost/cost.js";
 import {forAddedHosts, type Money, moneyRows, paidParts} from "../lib/growth/money.js";
 import type {Plan} from "../lib/plan/plan.js";
 import type {RollUp} from "../lib/plan/roll-up.js";
-import {formatNumber} from "../lib/text/format.js";
+import {formatUsd} from "../lib/text/format.js";
 import {siteRoot} from "./explain.js";
 import {number} from "./table.js";
 
@@ -29,16 +29,20 @@ export async function yearsShown({scenario}: Plan, catalog: Catalog) {
 const toCost = (section: string, text: string) =>
   html`<a href=${`${siteRoot()}pages/cost.html#${section}`}>${text}</a>`;
 
-/** What is paid at the start, each month after that, and in all: `moneyList(outlook.money, {catalog, budget, cost})`. */
+/** The field of the plan's cost that explains each row. The TCO has none, because it spans many plans. */
+const costKeys = {start: "upfront", month: "eachMonth", amortized: "month", total: undefined} as const;
+
+/** Lists the upfront, monthly and amortized monthly cost and the TCO: `moneyList(outlook.money, {catalog, budget, cost})`. */
 export function moneyList(money: Money | undefined, {catalog, budget, cost}: MoneyOptions): HTMLElement {
   shownBudget = budget;
   if (!money) return html`<div hidden></div>`;
-  const rows = moneyRows(money, catalog, budget ?? "awaited").map(({name, usd, notes}, index) => {
-    const key = (["upfront", "eachMonth"] as const)[index];
+  const rows = moneyRows(money, catalog, budget ?? "awaited").map(({id, name, usd, notes}) => {
+    const key = costKeys[id];
     const isExplained = usd && key && Math.round(cost?.[key].plan ?? 0) === usd;
-    const figure = isExplained ? number(usd, `cost.${key}.plan`) : toCost("payments", formatNumber(usd));
+    const section = id === "amortized" ? "parts" : "payments";
+    const figure = isExplained ? number(usd, `cost.${key}.plan`, formatUsd) : toCost(section, formatUsd(usd));
     const said = notes.map((note, at) => html`<small>${at ? toCost("uncertainty", note) : note}</small>`);
-    return html`<div><dt>${name.replace(/ (?=\d{4}$)/, "\u00a0")}</dt><dd><b>${figure}</b> <span>USD</span>${said}</dd></div>`;
+    return html`<div><dt>${name}</dt><dd><b>${figure}</b>${said}</dd></div>`;
   });
   return html`<dl class="money">${rows}</dl>`;
 }
@@ -53,7 +57,7 @@ export function paidColumns(plan: Plan, sums: readonly RollUp[], money?: Money) 
     const [start, month] = usd.map((amount, index) =>
       amount && paths[index] ? number(amount, `${paths[index]}.plan`) : amount || ""
     );
-    return {"USD at the start": start, "USD a month": month};
+    return {"Upfront (USD)": start, "Monthly (USD)": month};
   };
   const all = [0, 1].map((column) => sum(parts, ({usd}) => usd[column]));
   return {

@@ -9,7 +9,7 @@ import {failureOf} from "../failure/failure.js";
 import {failureScopes} from "../failure/losses.js";
 import {type FailureRow, minutesWithoutManagement, worstFailure} from "../failure/messages.js";
 import {type Amount, amounts} from "../growth/inventory.js";
-import type {Money} from "../growth/money.js";
+import {type Money, roundDepreciation, tcoLabel} from "../growth/money.js";
 import type {Ahead} from "../growth/outlook.js";
 import {faultOf, isNoBetter, type LayoutOption, layoutsOf} from "../layout/layouts.js";
 import type {Notice} from "../model/bill.js";
@@ -21,7 +21,7 @@ import {rollUpOfRole} from "../plan/roll-up.js";
 import {type FieldKey, fieldKeys, fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
 import {optionText, shownValue} from "../scenario/link.js";
 import {listed} from "../text/fill.js";
-import {formatNumber, formatPercent} from "../text/format.js";
+import {formatNumber, formatPercent, formatUsd} from "../text/format.js";
 
 export interface Compared {
   readonly name: string;
@@ -39,21 +39,23 @@ export const comparedFigures = {
   virtualMachines: {label: hardwareNames.nodes, unit: ""},
   virtualVcpu: {label: hardwareNames.vcpu, unit: ""},
   virtualMemory: {label: hardwareNames.memoryGiB, unit: "GiB"},
-  nodes: {label: "Nodes needed", unit: ""},
-  vcpu: {label: "vCPU needed", unit: ""},
-  memoryGiB: {label: "Memory needed", unit: "GiB"},
-  storageGB: {label: "Block storage", unit: "GB"},
+  nodes: {label: "Cluster nodes", unit: ""},
+  vcpu: {label: "vCPU before rounding", unit: ""},
+  memoryGiB: {label: "RAM before rounding", unit: "GiB"},
+  storageGB: {label: "Disk", unit: "GB"},
   objectTB: {label: "Object storage", unit: "TB"},
-  usdPerMonth: {label: "Cost spread over the years", unit: "USD/month"},
-  usdAtStart: {label: "Paid at the start", unit: "USD"},
-  usdEachMonth: {label: "Paid each month after", unit: "USD"},
-  usdInAll: {label: "Paid in all", unit: "USD"},
-  usdAhead: {label: "Spread cost of all months planned", unit: "USD"},
-  clustersDown: {label: "Workload clusters that go down", unit: ""},
-  clustersUnmanaged: {label: "Workload clusters that cannot be changed", unit: ""},
-  recoveryMinutes: {label: "Management restored after", unit: "min"},
-  missingVcpu: {label: "Missing capacity", unit: "vCPU"},
-  missingUsdPerMonth: {label: "Cost to add it", unit: "USD/month"}
+  usdAtStart: {label: "Upfront (CapEx) for today's fleet", unit: "USD"},
+  usdEachMonth: {label: "Monthly (OpEx)", unit: "USD"},
+  usdPerMonth: {label: "Amortized monthly", unit: "USD/month"},
+  usdTco: {label: "TCO", unit: "USD"},
+  usdDepreciation: {label: "TCO: depreciation of existing hosts", unit: "USD"},
+  usdInAll: {label: "TCO: total payments", unit: "USD"},
+  usdAhead: {label: "Cumulative amortized cost", unit: "USD"},
+  clustersDown: {label: "Workload clusters down", unit: ""},
+  clustersUnmanaged: {label: "Workload clusters unmanaged", unit: ""},
+  recoveryMinutes: {label: "RTO", unit: "min"},
+  missingVcpu: {label: "Capacity shortfall", unit: "vCPU"},
+  missingUsdPerMonth: {label: "Amortized monthly cost of the shortfall", unit: "USD/month"}
 } as const;
 
 export type ComparedFigure = keyof typeof comparedFigures;
@@ -74,7 +76,9 @@ const totalFigures: Figures<Plan> = {
 
 const yearFigures: Figures<Compared> = {
   usdInAll: ({money}) => money?.total,
-  usdAhead: ({ahead}) => ahead?.outlook.total
+  usdAhead: ({ahead}) => ahead?.outlook.total,
+  usdTco: ({money}) => money?.tco,
+  usdDepreciation: ({money}) => money?.depreciation
 };
 
 const failureFigures: Figures<FailureRow> = {
@@ -164,13 +168,54 @@ function withDeltas(row: Omit<ComparedRow, "deltas">): ComparedRow {
 /** Rows to be read: amounts in whole USD, of which those of the roles add up to their total. */
 export function withoutCents(rows: readonly ComparedRow[]): ComparedRow[] {
   const parts = rows.filter(({level, figure}) => level === "role" && figure === "usdPerMonth");
-  return rows.map((row) => {
-    if (!comparedFigures[row.figure].unit.startsWith("USD")) return row;
+  const exact = (figure: ComparedFigure, index: number) =>
+    rows.find((row) => row.figure === figure)?.values[index]?.plan ?? 0;
+
+  const round = (row: ComparedRow, index: number): number => {
+    if (row.figure === "usdDepreciation")
+      return roundDepreciation({total: exact("usdInAll", index), tco: exact("usdTco", index)});
     const among = parts.includes(row) ? parts : [row];
-    const whole = (index: number) =>
-      inWholeUsd(among.map(({values}) => values[index]?.plan ?? 0))[among.indexOf(row)] ?? 0;
-    return withDeltas({...row, values: row.values.map((value, index) => value && fixedRange(whole(index)))});
+    return inWholeUsd(among.map(({values}) => values[index]?.plan ?? 0))[among.indexOf(row)] ?? 0;
+  };
+
+  return rows.map((row) => {
+    if (!isUsd(row.figure)) return row;
+    return withDeltas({...row, values: row.values.map((value, index) => value && fixedRange(round(row, index)))});
   });
+}
+
+const isUsd = (figure: ComparedFigure): boolean => comparedFigures[figure].unit.startsWith("USD");
+
+/**
+ * Returns the totals for display, in whole USD and with the costs in their standard order. The TCO is the only total over
+ * the horizon, and is split into depreciation and payments if a plan uses existing hosts.
+ */
+export function summarizeTotals(compared: readonly Compared[]): ComparedRow[] {
+  const rows = [...compareTotals(compared.map(({plan}) => plan)), ...rowsOf("total", "", yearFigures, compared)];
+  const hasDepreciation = rows.some(({figure}) => figure === "usdDepreciation");
+  const shown = rows.filter(({figure}) => figure !== "usdAhead" && (figure !== "usdInAll" || hasDepreciation));
+
+  const order = Object.keys(comparedFigures);
+  return withoutCents(shown).sort((a, b) => order.indexOf(a.figure) - order.indexOf(b.figure));
+}
+
+/** Returns the name of the plans' TCO: "3-year TCO", or "TCO (36 / 60 months)" if their horizons differ. */
+export function sharedTcoLabel(compared: readonly Pick<Compared, "money">[]): string {
+  const horizons = compared.flatMap(({money}) => money?.months ?? []);
+  const [first = 0] = horizons;
+  return horizons.every((months) => months === first) ? tcoLabel(first) : `TCO (${horizons.join(" / ")} months)`;
+}
+
+/** Returns the heading of a row. It includes the unit, except for costs, whose values have a dollar sign. */
+export function figureName(figure: ComparedFigure, compared: readonly Pick<Compared, "money">[]): string {
+  if (figure === "usdTco") return sharedTcoLabel(compared);
+  const {label, unit} = comparedFigures[figure];
+  return unit && !isUsd(figure) ? `${label} (${unit})` : label;
+}
+
+/** Formats a value of a row: "$1,234" for costs and "1,234" for everything else. */
+export function formatFigure(figure: ComparedFigure, value: number): string {
+  return isUsd(figure) ? formatUsd(value) : formatNumber(value);
 }
 
 /** How far a value lies from the base's, with its sign, and in per cent of it: "+12 (+4 %)"; "same" for none. */

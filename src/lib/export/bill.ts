@@ -38,24 +38,24 @@ export function billColumns(plan: Plan): Columns<BillRow> {
     region: column({title: "Region", short: "region"}, ({lines, regions}) =>
       lines.length ? regionsText(regions, plan) : regions[0]
     ),
-    buy: column({title: "Buy"}, ({lines}) => purchaseFor(plan, lines).machines),
-    disk_of_each: column({title: "Disk of each"}, ({lines}) => purchaseFor(plan, lines).disks),
-    nodes: column({title: "Nodes needed", short: "nodes", path: inSum("nodes")}, ({sum}) => sum.nodes),
+    buy: column({title: "Specification"}, ({lines}) => purchaseFor(plan, lines).machines),
+    disk_of_each: column({title: "Disk per VM"}, ({lines}) => purchaseFor(plan, lines).disks),
+    nodes: column({title: "Cluster nodes", short: "nodes", path: inSum("nodes")}, ({sum}) => sum.nodes),
     instances: column({short: "instances"}, ({line}) => line.instances),
-    vcpu_per_unit: ofLine("vcpu", "vCPU each"),
-    memory_gib_per_unit: ofLine("memoryGiB", "GiB each"),
-    storage_gb_per_unit: ofLine("storageGB", "GB each"),
-    vcpu_total: ofSum("vcpu", "vCPU needed", "vCPU"),
-    memory_gib_total: ofSum("memoryGiB", "GiB needed", "GiB"),
-    bought_vcpu: ofBought("vcpu", "vCPU in all"),
-    bought_memory_gib: ofBought("memoryGiB", "Memory in all (GiB)"),
-    storage_gb_total: ofSum("storageGB", "Disk in all (GB)", "GB"),
+    vcpu_per_unit: ofLine("vcpu", "vCPU per node", "vCPU/node"),
+    memory_gib_per_unit: ofLine("memoryGiB", "RAM per node (GiB)", "GiB/node"),
+    storage_gb_per_unit: ofLine("storageGB", "Disk per node (GB)", "GB/node"),
+    vcpu_total: ofSum("vcpu", "vCPU before rounding", "vCPU"),
+    memory_gib_total: ofSum("memoryGiB", "RAM before rounding (GiB)", "GiB"),
+    bought_vcpu: ofBought("vcpu", "Total vCPU"),
+    bought_memory_gib: ofBought("memoryGiB", "Total RAM (GiB)"),
+    storage_gb_total: ofSum("storageGB", "Total disk (GB)", "GB"),
     object_tb_total: column(
       {title: "Object storage (TB)", short: "TB object", path: inSum("objectTB")},
       ({line, sum}) => line.objectTB && sum.objectTB
     ),
-    storage_class: column({short: "disk"}, ({line}) => line.storageClass),
-    iops: ofLine("iops", "IOPS of each disk", "IOPS"),
-    fsync_p99_ms: ofLine("latencyMs", "Write latency, p99 (ms)", "fsync ms")
+    storage_class: column({short: "disk type"}, ({line}) => line.storageClass),
+    iops: ofLine("iops", "IOPS per disk", "IOPS"),
+    fsync_p99_ms: ofLine("latencyMs", "p99 write latency (ms)", "p99 fsync ms")
   };
 }

@@ -1,8 +1,9 @@
 import type {Catalog} from "../catalog/tables.js";
 import {roleName} from "../catalog/vocabulary.js";
 import {type CostLine, type foldCosts, termOfLine} from "../cost/cost.js";
-import {kindName, purchasePlace} from "../cost/pricing.js";
+import {itemName, kindName, purchasePlace} from "../cost/pricing.js";
 import {say} from "../model/say.js";
+import {isOnExistingHosts, isSpread} from "../plan/headline.js";
 import type {Plan} from "../plan/plan.js";
 import {type Columns, column} from "../text/columns.js";
 import {formatDecimal, formatPrice, formatUnitPrice} from "../text/format.js";
@@ -23,14 +24,14 @@ export function costColumns(plan: Plan, catalog: Catalog): Columns<CostRow> {
   const {cost, scenario} = plan;
   const at = (key: string) => (row: CostRow) => `${row.alike?.path}.${key}`;
   return {
-    Part: column({title: "Line"}, ({line, alike}) => (line ? partOf(line, alike?.count) : "Total")),
+    Part: column({title: "Component"}, ({line, alike}) => (line ? partOf(line, alike?.count) : "Total")),
     Region: column({title: "Region"}, ({line, alike}) =>
       line?.kind === "own" ? line.region : line && regionsText(alike?.regions ?? [line.region], plan)
     ),
     "Kind of cost": ({line}) => line && kindName(line.kind),
-    Item: column({title: "Item"}, ({line, alike, upfront}) => {
-      if (line) return alike && alike.count > 1 ? line.item.replace("/", ", ") : itemOf(line, plan, catalog);
-      return upfront ? say(catalog, "cost-contained", {column: "Cost a month"}) : "";
+    Item: column({title: "Item"}, ({line, alike}) => {
+      if (line) return alike && alike.count > 1 ? itemName(line.item).replace("/", ", ") : itemOf(line, plan, catalog);
+      return explainAmortized(plan, catalog, ["Cost a month"]);
     }),
     Quantity: column(
       {title: "Quantity", path: at("quantity"), write: (value) => formatDecimal(value, 0, 4)},
@@ -41,7 +42,7 @@ export function costColumns(plan: Plan, catalog: Catalog): Columns<CostRow> {
       {title: "Unit price (USD)", path: (row) => at("unitPrice")(row).replace("like=", ""), write: unitPriceText},
       ({line}) => line?.unitPrice
     ),
-    "Cost a month (USD)": column({title: "USD a month", path: at("month.plan")}, ({month}) => month),
+    "Cost a month (USD)": column({title: "Amortized monthly (USD)", path: at("month.plan")}, ({month}) => month),
     "Paid at the start (USD)": ({upfront}) => upfront,
     "Term (months)": ({line}) => line && prices && termOfLine(line, scenario, prices),
     "Prices from": ({line}) =>
@@ -50,6 +51,13 @@ export function costColumns(plan: Plan, catalog: Catalog): Columns<CostRow> {
     Confidence: ({line}) => line?.confidence,
     Source: column({title: "Source"}, ({line}) => line?.source)
   };
+}
+
+/** Returns a note on what the amortized cost includes and which `headings` hold it, or "" if nothing is amortized. */
+export function explainAmortized({cost}: Plan, catalog: Catalog, headings: readonly string[] = []): string {
+  if (!cost || !isSpread(cost)) return "";
+  const columns = headings.map((heading) => `"${heading}"`);
+  return say(catalog, "cost-contained", {columns, isOnExistingHosts: isOnExistingHosts(cost)});
 }
 
 const unitPriceText = (usd: number) => (usd < 10 ? formatUnitPrice(usd) : formatPrice(usd));
@@ -61,7 +69,7 @@ function partOf({role, managementCluster, kind}: CostLine, count = 1): string {
 
 /** What is bought: "3 × m6a.2xlarge", "gp3, capacity", what traffic is for, or the name of an own figure. */
 function itemOf({id, kind, item, lineId}: CostLine, {cost, bought, scenario}: Plan, catalog: Catalog): string {
-  const name = item.replace("/", ", ");
+  const name = itemName(item).replace("/", ", ");
   if (kind === "own") return cost?.notIncluded.find(({id}) => id === item)?.item ?? item;
   if (kind === "compute") return `${bought?.lines.find((line) => line.lineId === lineId)?.count.plan ?? 0} × ${item}`;
   if (kind !== "transfer") return name;

@@ -1,52 +1,63 @@
 import type {Catalog} from "../catalog/tables.js";
+import {sharedTcoLabel} from "../compare/compare.js";
 import {lastingRow, type Memo, type MemoOption, recommendation} from "../compare/memo.js";
 import {failureScopes} from "../failure/losses.js";
 import {scopeWords} from "../failure/messages.js";
-import {moneyRows} from "../growth/money.js";
-import {isSpread, managersWords, orderWords} from "../plan/headline.js";
+import {moneyRows, roundDepreciation} from "../growth/money.js";
+import {describeReserveNow} from "../growth/reserve.js";
+import {managersWords, purchaseText} from "../plan/headline.js";
 import {limitUsed} from "../sizing/limits.js";
 import {BYTE_ORDER_MARK, type Cell, formatCsvLine, formatUsd} from "../text/format.js";
 
 interface OptionRow {
   readonly name: string;
   readonly of: (option: MemoOption) => string | number;
-  /** What stands below a figure. */
-  readonly note?: (option: MemoOption) => string;
 }
 
 export function optionRows(options: readonly MemoOption[]): OptionRow[] {
   return [
-    {name: "What it is", of: ({plan, catalog}) => managersWords(plan, catalog)},
+    {name: "Layout", of: ({plan, catalog}) => managersWords(plan, catalog)},
     ...(options.some(({obstacle}) => obstacle)
-      ? [{name: "Can be built", of: ({obstacle}: MemoOption) => obstacle || "yes"}]
+      ? [{name: "Feasible", of: ({obstacle}: MemoOption) => obstacle || "yes"}]
       : []),
-    {name: "Buy", of: ({plan: {bought}, money}) => (bought ? orderWords(bought) + forGrowth(money) : "loading")},
+    {name: "Required today", of: ({plan: {bought}, catalog}) => (bought ? purchaseText(bought, catalog) : "loading")},
+    ...reserveRows(options),
     ...paidRows(options),
     ...failureScopes.map((scope) => ({
       name: `If ${scopeWords[scope]} fails`,
       of: ({losses}: MemoOption) => losses[scope] ?? ""
     })),
     lastingRow(options),
-    {name: "Nearest limit", of: ({plan: {limits}}) => (limits[0] ? limitUsed(limits[0]) : "none")}
+    {name: "Tightest limit", of: ({plan: {limits}}) => (limits[0] ? limitUsed(limits[0]) : "none")}
   ];
 }
 
-/** The three figures; a day that is not that of the first option stands below its figure. What is spread comes last. */
+/** Returns a row for the hardware to reserve now, if any option reserves more than it requires today. */
+function reserveRows(options: readonly MemoOption[]): OptionRow[] {
+  if (!options.some(({years}) => describeReserveNow(years))) return [];
+  const of = ({years}: MemoOption): string => {
+    const reserve = describeReserveNow(years);
+    return reserve ? `${reserve.hardware} (covers growth to ${reserve.until})` : "same as today";
+  };
+  return [{name: "Reserve now", of}];
+}
+
+/** Returns the headline costs in their standard order, then the depreciation in the TCO if any option has some. */
 function paidRows(options: readonly MemoOption[]): OptionRow[] {
   const rowsOf = ({money, catalog}: MemoOption) => (money ? moneyRows(money, catalog) : []);
-  const paid = options
+  const costs = options
     .slice(0, 1)
     .flatMap(rowsOf)
-    .map(({name}, index): OptionRow => {
-      const own = (option: MemoOption) => rowsOf(option)[index];
-      const otherDay = (option: MemoOption) => (own(option)?.name === name ? "" : (own(option)?.name ?? ""));
-      return {name: `${name} (USD)`, of: (option) => own(option)?.usd ?? "", note: otherDay};
+    .map(({id, name}, index): OptionRow => {
+      const label = id === "total" ? sharedTcoLabel(options) : name;
+      return {name: `${label}, USD`, of: (option) => rowsOf(option)[index]?.usd ?? ""};
     });
-  const spread = {
-    name: "Spread over the years (USD a month)",
-    of: ({plan}: MemoOption) => Math.round(plan.cost?.month.plan ?? 0)
+
+  const depreciation: OptionRow = {
+    name: "Depreciation of existing hosts in the TCO, USD",
+    of: ({money}) => (money ? roundDepreciation(money) : "")
   };
-  return options.some(({plan: {cost}}) => cost && isSpread(cost)) ? [...paid, spread] : paid;
+  return options.some(({money}) => money?.depreciation) ? [...costs, depreciation] : costs;
 }
 
 export function memoCells(
@@ -55,26 +66,24 @@ export function memoCells(
   catalog: Catalog,
   budget?: number
 ): Cell[][] {
-  const inAll = options[0]?.money && moneyRows(options[0].money, catalog, budget).at(-1);
+  const tco = options[0]?.money && moneyRows(options[0].money, catalog, budget).at(-1);
   return [
     [title, date],
-    ["Recommended", recommendation(options, fleet, catalog)],
-    ...(inAll ? [[inAll.name, `${formatUsd(inAll.usd)}: ${inAll.notes.join(". ")}`]] : []),
-    ...(reason ? [["Why", reason]] : []),
+    ["Summary", recommendation(options, fleet, catalog)],
+    ...(tco ? [[tco.name, `${formatUsd(tco.usd)}. ${tco.notes.join(" ")}`]] : []),
+    ...(reason ? [["Rationale", reason]] : []),
     [],
     ["Option", ...options.map(({letter, name}) => `${letter.toUpperCase()}: ${name}`)],
     ...optionRows(options).map(({name, of}) => [name, ...options.map(of)]),
     ...(options.some(({actions}) => actions.length)
-      ? [["What to do, and when", ...options.map(({actions}) => actions.join(". "))]]
+      ? [["Action plan", ...options.map(({actions}) => actions.join(". "))]]
       : []),
     [],
-    ...unknowns.map((text) => ["Open point", text]),
-    ...restsOn.map((text) => ["Rests on", text])
+    ...unknowns.map((text) => ["Open issue", text]),
+    ...restsOn.map((text) => ["Assumption", text])
   ];
 }
 
 export function memoCsv(cells: readonly (readonly Cell[])[]): string {
   return `${BYTE_ORDER_MARK}${cells.map(formatCsvLine).join("")}`;
 }
-
-const forGrowth = (money: MemoOption["money"]) => (money?.forGrowth ? `, and ${money.forGrowth} for growth` : "");

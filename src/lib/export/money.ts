@@ -1,6 +1,6 @@
 import type {Catalog} from "../catalog/tables.js";
 import type {GrowthAhead} from "../growth/growth.js";
-import {moneyRows, paidByYear} from "../growth/money.js";
+import {buildCashFlow, moneyRows} from "../growth/money.js";
 import {formatNumber, textTable} from "../text/format.js";
 
 /** What is paid for a growing fleet, with its budget where that has been drawn. */
@@ -10,16 +10,15 @@ export interface PaidAhead extends Pick<GrowthAhead, "money" | "payments"> {
 
 type Cells = (string | number)[][];
 
-/** The three figures and the years that they add up from, as two tables for a terminal or a sheet; none without prices. */
+/** Returns the headline costs and the cash flow as two tables for a terminal or a sheet, or none without prices. */
 export function moneyTables({money, payments, budget}: PaidAhead, catalog: Pick<Catalog, "sentences">): Cells[] {
   if (!money) return [];
-  const years = paidByYear(payments);
+  const costs = moneyRows(money, catalog, budget).map(({name, usd, notes}) => [name, usd, notes.join(" ")]);
+  const {years, totals} = buildCashFlow(payments, money);
+  const cashFlow = [...years, ...totals].map((row) => Object.values(row));
   return [
-    [
-      ["What is paid", "USD", ""],
-      ...moneyRows(money, catalog, budget).map(({name, usd, notes}) => [name, usd, notes.join(". ")])
-    ],
-    [Object.keys(years[0] ?? {}), ...years.map((year) => Object.values(year))]
+    [["Cost summary", "USD", ""], ...costs],
+    [["Cash flow (USD)", "One-time", "Recurring", "Total"], ...cashFlow]
   ];
 }
 

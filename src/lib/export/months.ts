@@ -8,20 +8,17 @@ const ofBought = (key: "vcpu" | "memoryGiB", headings: {title: string; short?: s
   column({...headings, path: at(`bought.totals.${key}`)}, ({plan}) => hardwareOf(plan)[key]);
 
 export const monthColumns: Columns<GrowthMonth> = {
-  date: column({title: "From", short: "date"}, ({fleet}) => fleet.date),
+  date: column({title: "Date", short: "date"}, ({fleet}) => fleet.date),
   clusters: column({title: "Clusters", short: "clusters"}, ({fleet}) => fleet.clusters),
   machines: column({title: "Machines", short: "machines"}, ({fleet}) => fleet.machines),
-  tier: column({short: "tier"}, ({plan}) => plan.tier.id),
+  tier: column({short: "scale tier"}, ({plan}) => plan.tier.id),
   management_clusters: column(
-    {title: "Management clusters", short: "management", path: at("management.clusters")},
+    {title: "Management clusters", short: "mgmt clusters", path: at("management.clusters")},
     ({plan}) => plan.management.clusters
   ),
-  nodes: column({short: hardwareNames.nodes.toLowerCase()}, ({plan}) => hardwareOf(plan).nodes),
-  vcpu: ofBought("vcpu", {title: "vCPU", short: hardwareNames.vcpu}),
-  memory_gib: ofBought("memoryGiB", {title: "Memory (GiB)"}),
+  nodes: column({short: hardwareNames.nodes}, ({plan}) => hardwareOf(plan).nodes),
+  vcpu: ofBought("vcpu", {title: "vCPU", short: "vCPU"}),
+  memory_gib: ofBought("memoryGiB", {title: "RAM (GiB)"}),
   hosts_in_use: column({short: "hosts in use"}, ({plan}) => hardwareOf(plan).hosts),
-  usd_paid_month: column(
-    {title: "USD a month", short: "USD paid a month"},
-    ({paid}) => paid && Math.round(paid.byMonth)
-  )
+  usd_paid_month: column({title: "Monthly (USD)", short: "monthly USD"}, ({paid}) => paid && Math.round(paid.byMonth))
 };

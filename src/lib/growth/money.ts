@@ -1,6 +1,6 @@
 import {group, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {inWholeUsd, lacksLicences, paidOnce} from "../cost/cost.js";
+import {inWholeUsd, lacksLicences, paidOnce, tcoLabel} from "../cost/cost.js";
 import {linesWhere} from "../model/bill.js";
 import {fixedRange} from "../model/estimates.js";
 import {say} from "../model/say.js";
@@ -13,6 +13,9 @@ import {monthlyDepreciation} from "./depreciation.js";
 import {tierOfRole} from "./gauges.js";
 import {type GrowthMonth, inCents, type Owned} from "./inventory.js";
 import {type Payment, paymentRows} from "./purchases.js";
+
+// The label is defined one layer down because the plan's cost headline uses it too.
+export {tcoLabel};
 
 /**
  * What is paid for a growing fleet from its start to the day that is looked ahead to, in USD: `atStart + allMonths + later`
@@ -27,6 +30,8 @@ export interface Money {
   readonly eachMonth: number;
   /** The same on the day that is looked ahead to. */
   readonly lastMonth: number;
+  /** The first month's payments plus hardware and prepayments spread over their term. It equals the plan's `cost.month`. */
+  readonly amortizedMonthly: number;
   /** What of each are costs that the scenario names. */
   readonly ownEachMonth: number;
   /** In all months before that day, which come to more as the fleet grows. */
@@ -71,6 +76,7 @@ export function moneyOf(
     ownAtStart: paidOnce(first.plan.cost),
     eachMonth: first.paid.byMonth,
     lastMonth: last.paid.byMonth,
+    amortizedMonthly: first.plan.cost.month.plan,
     ownEachMonth: first.plan.cost.byKind.find(({id}) => id === "own")?.month.plan ?? 0,
     allMonths: usd(years, ({byMonth}) => byMonth),
     later: usd(years, ({bought, renewed}) => bought + renewed),
@@ -99,35 +105,68 @@ export function addedTo({begun, plan: {cost}}: GrowthMonth): Owned[] {
   });
 }
 
-/** The three figures in whole USD, as every page and file has them. */
-export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, budget?: number | "awaited") {
-  const whole = (key: "atStart" | "ownAtStart" | "eachMonth" | "lastMonth" | "later" | "tco") => Math.round(money[key]);
+/** Returns the depreciation in whole USD, rounded so that the rounded payments and it add up to the rounded TCO. */
+export function roundDepreciation({total, tco}: Pick<Money, "total" | "tco">): number {
+  return Math.round(tco) - Math.round(total);
+}
+
+/** One headline cost in whole USD. Each note is one or more complete sentences. */
+export interface MoneyRow {
+  readonly id: "start" | "month" | "amortized" | "total";
+  readonly name: string;
+  readonly usd: number;
+  readonly notes: readonly string[];
+}
+
+/** Returns the upfront, monthly and amortized monthly cost and the TCO, in that order. The P90 budget is a note on the TCO. */
+export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, budget?: number | "awaited"): MoneyRow[] {
+  const upfront = Math.round(money.atStart);
+  const monthly = Math.round(money.eachMonth);
+  const amortized = Math.round(money.amortizedMonthly);
+  const later = Math.round(money.later);
+  const lastMonth = Math.round(money.lastMonth);
+  const buysUpfront = money.atStart > money.ownAtStart;
+
+  const included = say(catalog, "money/total-includes", {
+    depreciation: roundDepreciation(money),
+    laterHardware: money.isOnHosts && later,
+    laterTerms: !money.isOnHosts && later
+  });
   const fillings = {
     ...money,
     until: dateText(money.until),
-    isPaid: whole("atStart") > 0,
-    own: money.atStart > money.ownAtStart && whole("ownAtStart"),
+    isPaid: upfront > 0,
+    own: buysUpfront && Math.round(money.ownAtStart),
     ownEachMonth: Math.round(money.ownEachMonth),
-    hasTerms: !money.isOnHosts && money.atStart > money.ownAtStart,
-    lastMonth: whole("lastMonth") !== whole("eachMonth") && whole("lastMonth"),
-    later: whole("later"),
+    hasTerms: !money.isOnHosts && buysUpfront,
+    lastMonth: lastMonth !== monthly && lastMonth,
     running: money.forGrowth && money.servers - money.forGrowth,
+    spread: amortized - monthly,
+    isOnlyExistingHosts: money.depreciation > 0 && money.servers === 0,
+    included,
     budget: budget !== "awaited" && budget
   };
-  const row = (id: string, usd: number, ...more: string[]) => ({
-    name: say(catalog, `money/${id}`, fillings),
-    usd,
-    notes: [`${id}-note`, ...more].flatMap((note) => say(catalog, `money/${note}`, fillings) || [])
-  });
+  const text = (id: string) => say(catalog, `money/${id}`, fillings);
+
+  const tcoNotes = budget ? [text("total-note"), text("budget")] : [text("total-note")];
   return [
-    row("start", whole("atStart")),
-    row("month", whole("eachMonth")),
-    row("total", whole("tco"), ...(budget ? ["budget"] : []))
+    {id: "start", name: text("start"), usd: upfront, notes: [text("start-note")]},
+    {id: "month", name: text("month"), usd: monthly, notes: [text("month-note")]},
+    {id: "amortized", name: text("amortized"), usd: amortized, notes: [text("amortized-note")]},
+    {id: "total", name: tcoLabel(money.months), usd: Math.round(money.tco), notes: tcoNotes}
   ];
 }
 
-/** What is paid when, in whole USD that add up across and down to the three figures: the months take their rounding. */
-export function paidByYear(payments: readonly Payment[]) {
+/** One row of the cash flow table in whole USD. The keys are the column headings. */
+export type CashFlowRow = {
+  readonly Period: string;
+  readonly "One-time": number | "";
+  readonly Recurring: number | "";
+  readonly Total: number;
+};
+
+/** Returns the payments by year, then their total. Rows and columns add up because recurring payments absorb the rounding. */
+export function paidByYear(payments: readonly Payment[]): CashFlowRow[] {
   const [start, ...rows] = paymentRows(payments);
   const [years, all] = [rows.slice(0, -1), rows.at(-1)];
   if (!start || !all) return [];
@@ -136,8 +175,32 @@ export function paidByYear(payments: readonly Payment[]) {
   const byMonth = [0, ...inWholeUsd(monthly, Math.round(all.total) - sum(atOnce))];
   return [start, ...rows].map(({name}, index) => {
     const [once, monthly] = [atOnce[index] ?? sum(atOnce), byMonth[index] ?? sum(byMonth)];
-    return {When: name, "At once": once, "By the month": monthly, "In all": once + monthly};
+    return {Period: name, "One-time": once, Recurring: monthly, Total: once + monthly};
   });
+}
+
+/** Returns the cash flow table: the payments by year, and the totals that lead from all payments to the TCO. */
+export function buildCashFlow(
+  payments: readonly Payment[],
+  money: Money
+): {readonly years: CashFlowRow[]; readonly totals: CashFlowRow[]} {
+  const paid = paidByYear(payments);
+  const depreciation = roundDepreciation(money);
+  const totalRow = (name: string, usd: number): CashFlowRow => ({
+    Period: name,
+    "One-time": "",
+    Recurring: "",
+    Total: usd
+  });
+
+  return {
+    years: paid.slice(0, -1),
+    totals: [
+      ...paid.slice(-1),
+      ...(depreciation ? [totalRow("Depreciation of existing hosts", depreciation)] : []),
+      totalRow(tcoLabel(money.months), Math.round(money.tco))
+    ]
+  };
 }
 
 /** USD of the start for hosts that join those that are there or that growth needs at once, of which a plan's own cost knows nothing. */
@@ -166,8 +229,8 @@ export function paidParts(plan: Plan, sums: readonly RollUp[], money?: Money) {
       ? [
           {
             name: money?.forGrowth
-              ? `${formatCount(money.forGrowth, "more servers")} for growth`
-              : "Hosts that you add",
+              ? `Reserve now: ${formatCount(money.forGrowth, "more servers")} for growth`
+              : "Additional hosts",
             atStart: fixedRange(added),
             eachMonth: null,
             paths: []

@@ -1,5 +1,6 @@
 import type {PriceBookId} from "../catalog/price-books.js";
 import type {GrowthAhead} from "../growth/growth.js";
+import type {ReserveNow} from "../growth/reserve.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import type {GrowthRisk} from "./growth-risk.js";
 import type {LayoutsAhead} from "./layouts-ahead.js";
@@ -39,7 +40,7 @@ export interface Answers {
   readonly answer: FirstAnswer;
   readonly overview: Overview;
   readonly layouts: LayoutsAhead;
-  readonly money: Pick<GrowthAhead, "money" | "payments">;
+  readonly money: Pick<GrowthAhead, "money" | "payments"> & {readonly reserve: ReserveNow | undefined};
   readonly budget: number | undefined;
 }
 
@@ -50,11 +51,11 @@ export interface OutcomeWords {
 }
 
 export const resultWords = [
-  {outcome: "month", name: "Cost", unit: "USD a month"},
-  {outcome: "nodes", name: "Nodes needed", unit: "nodes"},
-  {outcome: "vcpu", name: "vCPU needed", unit: "vCPU"},
-  {outcome: "memoryGiB", name: "Memory needed", unit: "GiB"},
-  {outcome: "storageGB", name: "Block storage needed", unit: "GB"},
+  {outcome: "month", name: "Amortized monthly", unit: "USD a month"},
+  {outcome: "nodes", name: "Nodes required", unit: "nodes"},
+  {outcome: "vcpu", name: "vCPU required", unit: "vCPU"},
+  {outcome: "memoryGiB", name: "RAM required", unit: "GiB"},
+  {outcome: "storageGB", name: "Disk required", unit: "GB"},
   {outcome: "objectTB", name: "Object storage", unit: "TB"},
   {outcome: "managementClusters", name: "Management clusters", unit: "management clusters"}
 ] as const satisfies readonly OutcomeWords[];
@@ -67,5 +68,6 @@ export function outcomesOf({results, limits}: Pick<RiskSummary, "results" | "lim
 
 /** The unit beside a name that does not begin with it, as "Nodes needed" does. */
 export function unitBeside({name, unit}: Pick<OutcomeWords, "name" | "unit">): string | undefined {
+  if (unit.startsWith("USD")) return "USD";
   return name.toLowerCase().startsWith(unit.toLowerCase()) ? undefined : unit;
 }

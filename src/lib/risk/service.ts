@@ -1,6 +1,7 @@
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {growthOf} from "../growth/growth.js";
+import {describeReserveNow} from "../growth/reserve.js";
 import {once} from "../model/once.js";
 import type {Drawn} from "./drawn-answers.js";
 import type {Answers, Question, RiskSetting, Subject} from "./questions.js";
@@ -43,7 +44,8 @@ export function riskService(tables: RiskTables): RiskService {
       const {firstAnswer, overviewOf} = await import("./overview.js"); // which other pages do not need
       return question.about === "answer" ? firstAnswer(ahead) : overviewOf(ahead);
     }
-    if (question.about === "money") return {money: ahead.money, payments: ahead.payments};
+    if (question.about === "money")
+      return {money: ahead.money, payments: ahead.payments, reserve: describeReserveNow(ahead)};
     return (await import("./budget.js")).budgetFor(ahead, uncertainty);
   }
 

@@ -1,0 +1,31 @@
+/** Describes the hardware to reserve or order now, for pages and files that also show what is required today. */
+
+import {say} from "../model/say.js";
+import {ownNodesOf} from "../sizing/own-nodes.js";
+import {dateText} from "./dates.js";
+import type {GrowthAhead} from "./growth.js";
+
+export type ReserveNow = {
+  /** The last month that the hardware covers, such as "July 2028". */
+  readonly until: string;
+  /** For example, "196 vCPU, 872 GiB RAM" or "20 servers". */
+  readonly hardware: string;
+};
+
+/** Returns the first purchase or reservation, or `undefined` if it is no larger than what is required today. */
+export function describeReserveNow({purchases, months, money, catalog}: GrowthAhead): ReserveNow | undefined {
+  const [first] = purchases;
+  const plan = months[0]?.plan;
+  const lastCovered = first && months[first.lastsTo];
+  if (first?.month !== 0 || !lastCovered || !plan?.bought || ownNodesOf(plan.scenario).length > 0) return undefined;
+
+  const {vcpu = 0, memoryGiB = 0} = first.reserved?.after ?? {};
+  const today = plan.bought.totals;
+  const servers = money?.forGrowth ? money.servers : 0;
+  if (!servers && vcpu <= today.vcpu.plan && memoryGiB <= today.memoryGiB.plan) return undefined;
+
+  return {
+    until: dateText(lastCovered.fleet.date),
+    hardware: say(catalog, "reserve-now/hardware", {servers, vcpu, memoryGiB})
+  };
+}

@@ -1,0 +1,143 @@
+import {csvParse, sum} from "d3";
+import {describe, expect, test} from "vitest";
+import {type Compared, compareAll, summarizeTotals} from "../../../src/lib/compare/compare.js";
+import {memo, recommendation} from "../../../src/lib/compare/memo.js";
+import {orderCsv} from "../../../src/lib/export/order.js";
+import {type GrowthAhead, growthOf} from "../../../src/lib/growth/growth.js";
+import {buildCashFlow, type Money, moneyRows, tcoLabel} from "../../../src/lib/growth/money.js";
+import {describeReserveNow} from "../../../src/lib/growth/reserve.js";
+import {plan} from "../../../src/lib/plan/plan.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
+import {operations, pricedCatalogs} from "../../library.js";
+
+const TODAY = "2026-12-26";
+const catalogs = await pricedCatalogs();
+
+const largeFleet: ScenarioInput = {
+  clusters: 1_800,
+  machines: 45_000,
+  regions: ["us-west", "us-east", "eu"].map((name) => ({name, share: 1 / 3})),
+  etcdNodes: "own",
+  observabilityNodes: "own",
+  fleetController: true,
+  centraliseMetrics: true
+};
+const steadyFleet: ScenarioInput = {clusters: 60, growthPercent: 0};
+
+function forecast(input: ScenarioInput): GrowthAhead & {readonly money: Money} {
+  const ahead = growthOf(input, catalogs[bookOfScenario(input)], TODAY);
+  return Object.assign(ahead, {money: ahead.money ?? expect.fail("The plan has no prices.")});
+}
+
+function toCompared(input: ScenarioInput): Compared {
+  const {catalog, money} = forecast(input);
+  return {name: "", plan: plan(input, catalog), catalog, money};
+}
+
+describe("TCO", () => {
+  test("adds depreciation of existing hosts to the payments", () => {
+    const {money} = forecast(largeFleet);
+    expect(Math.round(money.total)).toBe(168_652);
+    expect(Math.round(money.tco)).toBe(367_872);
+  });
+
+  test("is 36 × amortized monthly on existing hosts without growth", () => {
+    const {money} = forecast(steadyFleet);
+    expect(money.amortizedMonthly).toBe(plan(steadyFleet, catalogs.onprem).cost?.month.plan);
+    expect(money.depreciation).toBeGreaterThan(0);
+    expect(money.tco).toBeCloseTo(36 * money.amortizedMonthly, 2);
+  });
+
+  test.each<[string, ScenarioInput]>([
+    ["on-demand instances", {provider: "aws"}],
+    ["prepaid commitments", {provider: "aws", commitment: "3yr"}],
+    ["new servers", {provider: "metal3", hosts: "new"}]
+  ])("has no depreciation for %s", (_, input) => {
+    const {money} = forecast({clusters: 300, ...input});
+    expect(money.depreciation).toBe(0);
+    expect(money.tco).toBe(money.total);
+  });
+
+  test("counts one-time costs once", () => {
+    const without = forecast(steadyFleet).money;
+    const {money} = forecast({...steadyFleet, oneTimeCosts: {installation: 5_000}});
+    expect(money.depreciation).toBe(without.depreciation);
+    expect(money.tco).toBeCloseTo(without.tco + 5_000, 2);
+  });
+
+  test("counts added hosts as purchases and does not also depreciate them", () => {
+    const without = forecast(steadyFleet).money;
+    const requiredGiB = plan(steadyFleet, catalogs.onprem).bought?.totals.memoryGiB.plan ?? 0;
+    const {money} = forecast({...steadyFleet, free: {vcpu: 1_000, memoryGiB: requiredGiB / 2}});
+
+    // Half of the load fits on the existing hosts, so half of the depreciation remains.
+    expect(money.atStart).toBeGreaterThan(0);
+    expect(money.depreciation).toBeCloseTo(without.depreciation / 2, 1);
+    expect(money.tco).toBeCloseTo(without.total + money.atStart + without.depreciation / 2, 1);
+  });
+});
+
+describe("tcoLabel", () => {
+  test.each([
+    [12, "1-year TCO"],
+    [18, "18-month TCO"],
+    [36, "3-year TCO"],
+    [60, "5-year TCO"]
+  ])("names a horizon of %i months", (months, label) => {
+    expect(tcoLabel(months)).toBe(label);
+  });
+});
+
+describe("reports", () => {
+  test("list upfront, monthly, amortized monthly and TCO in that order", () => {
+    const {money, catalog} = forecast(largeFleet);
+    const expected = [money.atStart, money.eachMonth, money.amortizedMonthly, money.tco].map(Math.round);
+    expect(moneyRows(money, catalog).map(({usd}) => usd)).toEqual(expected);
+  });
+
+  test("reconcile the cash flow with the TCO", () => {
+    const {money, payments} = forecast(largeFleet);
+    const {years, totals} = buildCashFlow(payments, money);
+    expect(sum(years, (year) => year.Total)).toBe(168_652);
+    expect(totals.map((row) => row.Total)).toEqual([168_652, 199_220, 367_872]);
+  });
+
+  test("compare the TCO and keep total payments in their released row", () => {
+    const compared = [toCompared(largeFleet), toCompared(steadyFleet)];
+    const exact = new Map(compareAll(compared).map(({figure, values}) => [figure, values[0]?.plan]));
+    expect(exact.get("usdInAll")).toBe(compared[0]?.money?.total);
+    expect(exact.get("usdTco")).toBe(compared[0]?.money?.tco);
+
+    const shown = summarizeTotals(compared).slice(-3);
+    expect(shown.map(({values}) => values[0]?.plan)).toEqual([367_872, 199_220, 168_652]);
+  });
+
+  test("rank the memo's options by TCO, not by payments", () => {
+    const existing = toCompared(steadyFleet);
+    const withFreeServers = toCompared({...steadyFleet, prices: {"onprem/server-usd": 0}, ownCosts: {staff: 200}});
+    const saving = Math.round(existing.money?.tco ?? 0) - Math.round(withFreeServers.money?.tco ?? 0);
+    expect(withFreeServers.money?.total).toBeGreaterThan(existing.money?.total ?? 0);
+    expect(saving).toBeGreaterThan(0);
+
+    const inputs = [
+      {...existing, letter: "a"},
+      {...withFreeServers, letter: "b"}
+    ];
+    const {options, fleet} = memo(inputs, catalogs.onprem, new Date(TODAY));
+    expect(recommendation(options, fleet, catalogs.onprem)).toContain(`$${saving.toLocaleString("en-US")} lower`);
+  });
+
+  test("name the amortized columns and the TCO in the order CSV", () => {
+    const ahead = forecast(largeFleet);
+    const csv = orderCsv(plan(largeFleet, ahead.catalog), ahead.catalog, operations.orders, ahead);
+    const rows = csvParse(csv.slice(1));
+    expect(rows.find(({Item}) => Item === "3-year TCO")?.Specification).toContain("$367,872");
+    expect(rows.at(-1)?.Specification).toMatch(/"Sum a month".*amortized.*depreciation of existing hosts/);
+  });
+
+  test("show hardware to reserve now only if it exceeds what is required today", () => {
+    expect(describeReserveNow(forecast(largeFleet))).toBeDefined();
+    expect(describeReserveNow(forecast(steadyFleet))).toBeUndefined();
+  });
+});
