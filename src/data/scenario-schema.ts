@@ -8,30 +8,48 @@ import {problemText, scenarioProblem} from "../lib/scenario/scenario.js";
 import {MOST_NAME} from "../lib/text/parse.js";
 
 const region = z.strictObject({
-  name: z.string().min(1).max(MOST_NAME).describe("Name of the region, without , : @"),
-  share: z.number().gt(0).max(1).describe("Fraction of the fleet; the shares of all regions add up to 1"),
-  priceRegion: z.string().optional().describe("Region of the price book")
+  name: z.string().min(1).max(MOST_NAME).describe("Region name. It must not contain , : or @"),
+  share: z.number().gt(0).max(1).describe("Fraction of the fleet in this region. All shares must add up to 1"),
+  priceRegion: z.string().optional().describe("Price book region, such as us-east-1")
 });
 
 const clusterClass = z.strictObject({
-  name: z.string().min(1).max(MOST_NAME).describe("Name of the class, without , :"),
+  name: z.string().min(1).max(MOST_NAME).describe("Cluster profile name. It must not contain , or :"),
   clusters: z.int().min(1).max(classCounts.clusters),
-  controlPlaneMachines: z.literal(controlPlanes).describe("For each cluster"),
-  workers: z.int().min(0).max(classCounts.workers).describe("For each cluster"),
-  machineDeployments: z.int().min(0).max(classCounts.machineDeployments).describe("For each cluster")
+  controlPlaneMachines: z.literal(controlPlanes).describe("Control plane machines per cluster"),
+  workers: z.int().min(0).max(classCounts.workers).describe("Workers per cluster"),
+  machineDeployments: z.int().min(0).max(classCounts.machineDeployments).describe("MachineDeployments per cluster")
 });
 
 const environment = z.strictObject({
-  name: z.string().min(1).max(MOST_NAME).describe("Name of the environment, without , ; : @ / = +"),
-  share: z.number().gt(0).max(1).optional().describe("Fraction of the fleet; the shares of all add up to 1"),
-  clusters: z.int().min(1).max(classCounts.clusters).optional().describe("In place of a share"),
-  regions: z.array(z.string()).min(1).optional().describe("Regions of the fleet that it is in; all by default"),
-  classes: z.array(z.string()).min(1).optional().describe("Its classes; by default those that no other names"),
-  sharesWith: z.string().optional().describe("The environment whose management clusters it uses")
+  name: z.string().min(1).max(MOST_NAME).describe("Environment name. It must not contain , ; : @ / = or +"),
+  share: z
+    .number()
+    .gt(0)
+    .max(1)
+    .optional()
+    .describe("Fraction of the fleet in this environment. All shares must add up to 1"),
+  clusters: z
+    .int()
+    .min(1)
+    .max(classCounts.clusters)
+    .optional()
+    .describe("Number of clusters, as an alternative to share"),
+  regions: z
+    .array(z.string())
+    .min(1)
+    .optional()
+    .describe("Regions that this environment runs in. Defaults to all regions"),
+  classes: z
+    .array(z.string())
+    .min(1)
+    .optional()
+    .describe("Cluster profiles in this environment. Defaults to the profiles that no other environment lists"),
+  sharesWith: z.string().optional().describe("Another environment whose management clusters this environment shares")
 });
 
 const milestone = z.strictObject({
-  date: z.string().describe("A day such as 2027-01-31, later than that of the milestone before"),
+  date: z.string().describe("A date such as 2027-01-31. It must be later than the previous milestone"),
   clusters: z.int().min(1).max(fields.clusters.max),
   machines: z.int().min(1).max(fields.machines.max).optional()
 });
@@ -86,7 +104,7 @@ const inputRegion = region.extend({share: region.shape.share.optional()});
 export const scenarioFileSchema = z
   .strictObject({
     schema: z.literal(scenarioSchemaId),
-    version: z.int().min(1).max(VERSION).describe("The version whose defaults hold for what is left out"),
+    version: z.int().min(1).max(VERSION).describe("Version of the defaults that apply to omitted fields"),
     ...shapes,
     regions: z.array(inputRegion).min(1).max(fields.regions.most)
   })
@@ -95,7 +113,7 @@ export const scenarioFileSchema = z
     const problem = scenarioProblem(input as ScenarioInput);
     if (problem) context.addIssue({code: "custom", message: problemText(problem)});
   })
-  .describe("A scenario of Headroom: what differs from the defaults.");
+  .describe("A Headroom scenario. Omitted fields use their defaults.");
 
 export const scenarioJsonSchema = () =>
   `${JSON.stringify({$id: scenarioSchemaId, title: scenarioSchemaId, ...z.toJSONSchema(scenarioFileSchema)}, null, 2)}\n`;

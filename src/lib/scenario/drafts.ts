@@ -20,7 +20,7 @@ export type ClassDraft = Readonly<Record<keyof ClusterClass, string>>;
 export const classLabels = {
   name: "Name",
   clusters: "Clusters",
-  controlPlaneMachines: "Control-plane machines",
+  controlPlaneMachines: "Control plane machines",
   workers: "Workers",
   machineDeployments: "MachineDeployments"
 } as const;
@@ -41,15 +41,15 @@ export function draftProblem(drafts: readonly ClassDraft[]): string | undefined 
   for (const [row, draft] of drafts.entries()) {
     const key = classes[row] && wrongCount(classes[row]);
     if (key) {
-      const called = `${classLabels[key]} of ${draft.name.trim() || `row ${row + 1}`}`;
+      const called = `Row ${row + 1}: ${classLabels[key]}`;
       const limits = `${leastOf(key)} to ${formatNumber(classCounts[key])}`;
-      return `${called} must be a whole number from ${limits}, got ${draft[key].trim() || "nothing"}.`;
+      return `${called} must be a whole number from ${limits}, got ${draft[key].trim() || "an empty value"}.`;
     }
     const problem = classesProblem(classes.slice(0, row + 1), fields.classes.most);
-    if (problem) return `Row ${row + 1}: classes ${problem}.`;
+    if (problem) return `Row ${row + 1}: Cluster profiles ${problem}.`;
   }
   const problem = scenarioProblem({classes});
-  return problem && `Classes ${problem.message}.`;
+  return problem && `Cluster profiles ${problem.message}.`;
 }
 
 /** The name of one more row: region-3, or the next that no row has. */
@@ -59,7 +59,7 @@ export function freeName(noun: string, rows: readonly {readonly name: string}[],
 
 export function nextDraft(drafts: readonly ClassDraft[]): ClassDraft {
   return {
-    name: freeName("kind", drafts),
+    name: freeName("profile", drafts),
     clusters: "1",
     controlPlaneMachines: "3",
     workers: "17",
@@ -94,11 +94,11 @@ export function fromDrafts(drafts: readonly Draft[]): RegionText[] {
 
 export function shareProblem(drafts: readonly Draft[]): string | undefined {
   const wrong = drafts.find((draft) => !(percentOf(draft) > 0));
-  if (wrong?.percent.trim() === "") return `The share of ${wrong.name || "a region"} is empty.`;
-  if (wrong) return `The share of ${wrong.name || "a region"} must be above 0 %, got ${wrong.percent} %.`;
+  if (wrong?.percent.trim() === "") return `Enter a share for ${wrong.name || "each region"}, such as 50%.`;
+  if (wrong) return `The share for ${wrong.name || "each region"} must be greater than 0%, got ${wrong.percent}.`;
   const total = sum(drafts, percentOf);
   if (Math.abs(total - 100) <= TOLERANCE_PERCENT) return undefined;
-  return `Shares must add up to 100 %, they add up to ${formatNumber(total)} %.`;
+  return `Shares must add up to 100%. The current total is ${formatNumber(total)}%.`;
 }
 
 /** The drafts after one came or went: a new one, without a share, gets an equal part; the others keep their proportions. */

@@ -5,16 +5,19 @@ import type {Environment, EnvironmentsField} from "./field-kinds.js";
 
 type Checked = {readonly value: readonly Environment[]} | {readonly problem: string};
 
-const FORM = "name[:share or clusters][@region+region][/class+class][=environment]";
+const FORM = "name[:share or clusters][@region+region][/profile+profile][=environment]";
 const PARTS = /^([^:@/=]*)(?::([^:@/=]*))?(?:@([^:@/=]*))?(?:\/([^:@/=]*))?(?:=([^:@/=]*))?$/;
-const SIZES = "must have shares such as 70% or whole numbers of clusters from 1 to 50000";
+const SIZES = "must be sized by share (such as 70%) or by cluster count (1 to 50000)";
 
 /** Reads "production:70%,test:30%@eu,edge/shops=test". */
 export function parseEnvironments(field: EnvironmentsField, text: string): Checked {
   const read: object[] = [];
   for (const part of text.trim() === "" ? [] : splitList(text)) {
     const [, name, size, regions, classes, sharesWith] = PARTS.exec(part)?.map((piece) => piece?.trim()) ?? [];
-    if (name === undefined) return {problem: `must be comma-separated ${FORM}, got ${JSON.stringify(part)}`};
+    if (name === undefined)
+      return {
+        problem: `must be a comma-separated list of ${FORM}, such as production:70%,test:30%, got ${JSON.stringify(part)}`
+      };
     const isShare = size !== undefined && /%$|^0?\./.test(size);
     const number = size === undefined ? undefined : readNumber(size, {percent: isShare, written: "program"});
     if (number && "problem" in number) return {problem: `${SIZES}, got ${JSON.stringify(size)} for "${name}"`};
@@ -49,8 +52,10 @@ export function formatEnvironments(environments: readonly Environment[]): string
 
 export function checkEnvironments({most}: EnvironmentsField, value: unknown): Checked {
   if (!Array.isArray(value) || !value.every(isEnvironment))
-    return {problem: "must be a list of environments with name, share or clusters, regions, classes and sharesWith"};
-  if (value.length > most) return {problem: `must be at most ${most} environments, got ${value.length}`};
+    return {
+      problem: "must be a list of environments with the fields name, share or clusters, regions, classes and sharesWith"
+    };
+  if (value.length > most) return {problem: `must have at most ${most} environments, got ${value.length}`};
   const problem = value.map(environmentProblem).find(Boolean) ?? sizesProblem(value);
   return problem ? {problem} : {value: value.map((one) => (one.share ? {...one, share: rounded(one.share)} : one))};
 }
@@ -68,13 +73,13 @@ function environmentProblem(environment: Environment, index: number, all: readon
   const {name, share = 1, clusters = 1, regions = [], classes = [], sharesWith} = environment;
   const unnamed = [name, ...regions, ...classes].map((one) => nameProblem(one, ", ; : @ / = +")).find(Boolean);
   if (unnamed) return unnamed;
-  if (all.findIndex((other) => other.name === name) < index) return `must have different names, got "${name}" twice`;
+  if (all.findIndex((other) => other.name === name) < index) return `must have unique names, got "${name}" twice`;
   if (!(share > 0 && share <= 1)) return `${SIZES}, got ${rounded(share * 100)}% for "${name}"`;
   if (!Number.isInteger(clusters) || clusters < 1 || clusters > 50_000)
     return `${SIZES}, got ${clusters} for "${name}"`;
   if (sharesWith === undefined || all.some((other) => other.name === sharesWith && other.sharesWith === undefined))
     return undefined;
-  return `must share with an environment that has management clusters of its own, got ${JSON.stringify(sharesWith)} for "${name}"`;
+  return `must share only with an environment that has its own management clusters, got ${JSON.stringify(sharesWith)} for "${name}"`;
 }
 
 function sizesProblem(environments: readonly Environment[]): string | undefined {
@@ -84,8 +89,8 @@ function sizesProblem(environments: readonly Environment[]): string | undefined 
   ];
   const given = shares.length + numbers.length;
   if (given && (given !== environments.length || (shares.length && numbers.length)))
-    return "must all have a share, or all a number of clusters, or none of them either";
-  if (sum(numbers) > 50_000) return `must have at most 50000 clusters together, got ${sum(numbers)}`;
+    return "must all use shares, all use cluster counts, or all omit the size";
+  if (sum(numbers) > 50_000) return `must have at most 50000 clusters in total, got ${sum(numbers)}`;
   if (!shares.length || Math.abs(sum(shares) - 1) <= 1e-3) return undefined;
   return `must have shares that add up to 100%, got ${rounded(sum(shares) * 100)}%`;
 }

@@ -21,7 +21,7 @@ const firstPlanId = "headroom.plan/1";
  */
 export function parseScenarioFile(text: string, catalog?: Catalog): OpenedScenario {
   const content = parseJson(jsonInText(text).at(-1) ?? text);
-  if (!isObject(content)) throw new Error(`must be a scenario, that is {"clusters": 300, ...}`);
+  if (!isObject(content)) throw new Error(`must contain a scenario object, such as {"clusters": 300, ...}`);
   const {schema, version, ...rest} = content;
   if (schema === planSchemaId || schema === firstPlanId) return {input: scenarioOfPlan(rest, catalog)};
   if (schema !== undefined && schema !== scenarioSchemaId && schema !== firstScenarioId)
@@ -40,7 +40,7 @@ function checkVersion(version: unknown): number {
 
 /** A plan has every field of its time: what it lacks came later. Machines and choices that followed from others do so again. */
 function scenarioOfPlan({scenario, auto}: Readonly<Record<string, unknown>>, catalog?: Catalog): ScenarioInput {
-  if (!isObject(scenario)) throw new Error("scenario is missing in this plan");
+  if (!isObject(scenario)) throw new Error("is a plan without a scenario field");
   const unset = Array.isArray(auto) ? auto.map((name) => [name, "auto"]) : [];
   const planned = checkScenario({...scenario, ...Object.fromEntries(unset)});
   const written = asOfVersion(planned, planned.platform ? 3 : 1);
@@ -50,7 +50,7 @@ function scenarioOfPlan({scenario, auto}: Readonly<Record<string, unknown>>, cat
 /** @throws Error that names the first field that is wrong, unknown ones included */
 export function checkScenario(object: Readonly<Record<string, unknown>>): ScenarioInput {
   const entries = Object.entries(object).map(([key, value]) => {
-    if (!Object.hasOwn(fields, key)) throw new Error(`${JSON.stringify(key)} is not a field of a scenario`);
+    if (!Object.hasOwn(fields, key)) throw new Error(`${JSON.stringify(key)} is not a valid scenario field`);
     return [key, naming(key, () => accepted(parseValue(fields[key as FieldKey], value)))];
   });
   const input: ScenarioInput = Object.fromEntries(entries);
@@ -74,11 +74,11 @@ export interface GrowthFile {
 /** @throws Error that names the field and what it takes */
 export function parseGrowthFile(text: string): GrowthFile {
   const content = parseJson(jsonInText(text).at(-1) ?? text);
-  if (!isObject(content)) throw new Error('must be the growth of a fleet, that is {"clustersPercent": 20, ...}');
+  if (!isObject(content)) throw new Error('must contain growth settings, such as {"clustersPercent": 20, ...}');
   const {schema = growthFileSchema, version = UNVERSIONED_GROWTH_FILE, step = "auto", ...settings} = content;
   if (schema !== growthFileSchema) throw new Error(`schema must be ${growthFileSchema}, got ${JSON.stringify(schema)}`);
   const unknown = Object.keys(settings).find((name) => !growthFieldNamed(name));
-  if (unknown !== undefined) throw new Error(`${JSON.stringify(unknown)} is not a field of growth`);
+  if (unknown !== undefined) throw new Error(`${JSON.stringify(unknown)} is not a valid growth field`);
 
   const retired = Object.entries(retiredDefaults(checkVersion(version)));
   return {
@@ -114,7 +114,7 @@ export function parseSaved(text: string): SavedScenarios {
   if (text === "") return {scenarios: [], unread: []};
   const content = jsonOrNothing(text);
   if (!isObject(content) || content.schema !== SCHEMA || !Array.isArray(content.scenarios))
-    return {scenarios: [], unread: [], problem: `what is kept here is not of this version, ${SCHEMA}`};
+    return {scenarios: [], unread: [], problem: `the saved scenarios are not in the supported format (${SCHEMA})`};
   const entries: unknown[] = content.scenarios;
   return {scenarios: entries.filter(isSaved), unread: entries.filter((entry) => !isSaved(entry))};
 }
@@ -128,8 +128,11 @@ export function withSaved(saved: SavedScenarios, {name, query}: SavedScenario): 
   const {scenarios} = saved;
   if (scenarios.some((other) => other.name === name && other.query === query)) return saved;
   if (scenarios.length >= MOST_SAVED)
-    throw new Error(`${MOST_SAVED} scenarios are kept already; delete one on the compare page`);
-  if (query.length > MOST_QUERY) throw new Error(`its link is longer than ${MOST_QUERY} characters; save it as a file`);
+    throw new Error(
+      `you have reached the limit of ${MOST_SAVED} saved scenarios. Delete a scenario on the Decision memo page`
+    );
+  if (query.length > MOST_QUERY)
+    throw new Error(`the scenario link exceeds ${MOST_QUERY} characters. Save the scenario as a file instead`);
   const taken = scenarios.map((other) => other.name);
   return {...saved, scenarios: [...scenarios, {name: freeName(name, taken, MOST_NAME), query}]};
 }

@@ -1,34 +1,40 @@
 import {choice, decimalFrom, field, toggle, wholeFrom} from "./field-kinds.js";
 
 const rate = decimalFrom(-99, 1_000, "%");
-const modeNames = {compound: "by a rate", linear: "by a number", milestones: "by milestones"};
+const modeNames = {compound: "Compound", linear: "Linear", milestones: "Milestones"};
+const formerModeNames = {compound: "by a rate", linear: "by a number", milestones: "by milestones"};
 
 /** How a fleet grows. `to` and `growthPercent` of the fleet are short for the most usual of it, and win over it. */
 export const growthFields = {
-  mode: field("Growth", "How it grows", choice(["compound", "linear", "milestones"], modeNames), "compound")`
-    At a compound rate, by a fixed number each time, or by a table of milestones.`,
-  clustersPercent: field("Growth", "Growth of clusters", rate, "auto")`
-    Growth of the number of workload clusters per month or year; negative if the fleet shrinks. Auto assumes 20 %.`,
-  machinesPercent: field("Growth", "Growth of machines", rate, "auto")`
-    The same for machines; auto keeps the machines per cluster, or the classes, as they are.`,
-  clustersNumber: field("Growth", "New clusters", decimalFrom(-50_000, 50_000, "clusters"), 12)`
-    Workload clusters added per month or year; negative if the fleet shrinks.`,
-  machinesNumber: field("Growth", "New machines", decimalFrom(-2_000_000, 2_000_000, "machines"), "auto")`
-    Machines added per month or year; auto keeps the machines per cluster, or the classes, as they are.`,
-  per: field("Growth", "Growth is per", choice(["month", "year"]), "year")`
-    The period of the rates and numbers; not used with milestones.`,
+  mode: field(
+    "Growth",
+    "Growth model",
+    choice(["compound", "linear", "milestones"], modeNames, formerModeNames),
+    "compound"
+  )`
+    How the fleet grows: by a percentage per period (compound), by a fixed number per period (linear), or according to a table of milestones.`,
+  clustersPercent: field("Growth", "Cluster growth rate", rate, "auto")`
+    Percentage growth in workload clusters per month or year. Use a negative value for a shrinking fleet. Auto assumes 20%.`,
+  machinesPercent: field("Growth", "Machine growth rate", rate, "auto")`
+    Percentage growth in machines per month or year. Auto keeps the current cluster sizes.`,
+  clustersNumber: field("Growth", "New clusters per period", decimalFrom(-50_000, 50_000, "clusters"), 12)`
+    Number of workload clusters added per month or year. Use a negative value for a shrinking fleet.`,
+  machinesNumber: field("Growth", "New machines per period", decimalFrom(-2_000_000, 2_000_000, "machines"), "auto")`
+    Number of machines added per month or year. Auto keeps the current cluster sizes.`,
+  per: field("Growth", "Growth period", choice(["month", "year"], {month: "Month", year: "Year"}), "year")`
+    The period for compound and linear growth. It does not apply to milestones.`,
   milestones: field("Growth", "Milestones", {type: "milestones", most: 120}, [])`
-    Date, clusters and machines of each; without machines, as many for each cluster as the fleet has.`,
-  start: field("Growth", "Growth starts", {type: "date"}, "auto")`
-    The day on which the fleet has the scenario's size; auto is the first of next month, or of the month after its servers have come.`,
-  startsOnDelivery: field("Growth", "Wait for new servers", toggle, true)`
-    Whether a plan for new servers starts when they have come. One that grows to a number, or by milestones, starts next month.`,
-  horizon: field("Growth", "Look ahead", wholeFrom(1, 120, "months"), 36)`
-    How many months to plan where no day is given, up to ten years.`,
+    Each milestone has a date, a cluster count and an optional machine count. If you omit the machine count, the current average cluster size is used.`,
+  start: field("Growth", "Start date", {type: "date"}, "auto")`
+    Date on which the fleet has its initial size. Auto uses the first day of next month, or of the month after new servers are delivered.`,
+  startsOnDelivery: field("Growth", "Start after server delivery", toggle, true)`
+    If the plan buys servers, start the forecast after they are delivered. A forecast with a target cluster count or milestones starts next month regardless.`,
+  horizon: field("Growth", "Planning horizon", wholeFrom(1, 120, "months"), 36)`
+    Number of months to plan for if no end date is set, up to 10 years.`,
   leadMonths: field("Growth", "Hardware lead time", wholeFrom(0, 60, "months"), 3)`
-    Calendar months from order to use: ask your supplier, and include racking and installation.`,
-  leadDays: field("Growth", "Hardware lead time, extra days", wholeFrom(0, 365, "days"), 0)`
-    Days in addition to the months; a week is 7.`
+    Calendar months from ordering hardware to using it, including racking and installation. Confirm the lead time with your vendor.`,
+  leadDays: field("Growth", "Additional lead time", wholeFrom(0, 365, "days"), 0)`
+    Calendar days to add to the hardware lead time.`
 };
 
 export type GrowthKey = keyof typeof growthFields;

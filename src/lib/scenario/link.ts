@@ -92,7 +92,7 @@ function parseFields(query: string, catalog: Catalog): FromLink {
   const version = new URLSearchParams(query).get("v");
   const isKnown = version !== null && /^\d+$/.test(version) && Number(version) >= 1 && Number(version) <= VERSION;
   if (version !== null && !isKnown)
-    problems.push(`v must be a version from 1 to ${VERSION}, got ${quoted(version, 40)}; today's defaults are used`);
+    problems.push(`v must be a version from 1 to ${VERSION}, got ${quoted(version, 40)}. Using the current defaults`);
   const settled = settle(input, problems, catalog);
   if (isKnown) return {...settled, input: asOfVersion(settled.input, Number(version))};
   return {...settled, ...(namesBasis(query) ? ofSecond : ofFirst)(settled.input, catalog)};
@@ -124,8 +124,8 @@ export function ofSecond(given: ScenarioInput, catalog: Catalog): OpenedScenario
 /** A price of own servers stays in a scenario whose provider is changed to a cloud: it alone does not mean own hardware. */
 export function withReadings(input: ScenarioInput, older: readonly Reading[] = []): OpenedScenario {
   const own = withOwnBook(input);
-  const note = `This plan has the prices of ${priceBookNames[bookOfScenario(input)]}, though it names a price of your own servers`;
-  const atOwnPrices = {input: own, note, take: "Plan with your own servers", written: '"priceBook": "onprem"'};
+  const note = `This plan uses ${priceBookNames[bookOfScenario(input)]} prices, but it also overrides an on-premises price`;
+  const atOwnPrices = {input: own, note, take: "Use on-premises prices", written: '"priceBook": "onprem"'};
   const readings = [...(own === input ? [] : [atOwnPrices]), ...older];
   return readings.length ? {input, readings} : {input};
 }
@@ -139,9 +139,9 @@ function olderReading(given: ScenarioInput, newer: ScenarioInput, version: 1 | 2
   const [now, then] = [completeScenario(newer, catalog), completeScenario(input, catalog)];
   const differing = weightyFields.filter((key) => now[key] !== then[key]);
   if (!differing.length || !mayBeOfFirstTwo(given)) return [];
-  const taken = differing.map((key) => `${fields[key].label.toLowerCase()}: ${shownValue(key, then)}`).join(", ");
-  const note = `If this plan was made before ${endOf[version]}, it had other defaults (${taken})`;
-  return [{input, note, take: "It is that old", written: `"version": ${version}`}];
+  const taken = differing.map((key) => `${fields[key].label}: ${shownValue(key, then)}`).join(", ");
+  const note = `If this plan was created before ${endOf[version]}, it used different defaults (${taken})`;
+  return [{input, note, take: "Use the older defaults", written: `"version": ${version}`}];
 }
 
 function parseParameter(key: FieldKey, text: string): Checked {
@@ -158,8 +158,8 @@ function settle(input: ScenarioInput, problems: readonly string[], catalog: Cata
   const key = problem.field;
   const {[key]: _, ...rest} = input;
   const used = completeScenario(rest, catalog)[key];
-  const instead = key === "classes" ? "no classes" : typeof used === "object" ? "the default" : used;
-  return settle(rest, [...problems, `${problemText(problem)}; ${instead} is used`], catalog);
+  const instead = key === "classes" ? "a single cluster size" : typeof used === "object" ? "the default" : used;
+  return settle(rest, [...problems, `${problemText(problem)}. Using ${instead} instead`], catalog);
 }
 
 /** What belongs to a page and not to the scenario begins with a letter and a dot, as in "w.nodes". */
@@ -170,7 +170,7 @@ export const parametersOf = (query: string) => [...new URLSearchParams(query)];
 /**
  * Never throws. A message names a field by its key, or by its parameter where `prefix` stands before that.
  *
- * @param subject whose fields they are, as in "is not a field of a scenario"
+ * @param subject whose fields they are, as in "is not a valid setting for a scenario"
  */
 export function readParameters<Key extends string>(
   parameters: readonly (readonly [name: string, text: string])[],
@@ -182,12 +182,12 @@ export function readParameters<Key extends string>(
   const input: Record<string, unknown> = {};
   const problems = parameters.flatMap(([name, text]) => {
     const key = keyOf(name);
-    if (!key) return `${quoted(name, 40)} is not a field of ${subject} and was ignored`;
-    if (key in input) return `${prefix}${key} appears twice; the first one is used`;
+    if (!key) return `${quoted(name, 40)} is not a valid setting for ${subject} and was ignored`;
+    if (key in input) return `${prefix}${key} appears more than once. Using the first value`;
     const checked = parse(key, text);
     const value = "value" in checked ? checked.value : checked.nearest;
     if (value !== undefined) input[key] = value;
-    return "problem" in checked ? `${prefix}${key} ${checked.problem}; ${value ?? "the default"} is used` : [];
+    return "problem" in checked ? `${prefix}${key} ${checked.problem}. Using ${value ?? "the default"} instead` : [];
   });
   return {input, problems};
 }
@@ -206,7 +206,7 @@ export function withPageParameters(link: string, parameters: string): string {
   return link ? `${link}&${parameters}` : `?${parameters}`;
 }
 
-/** A value as it is read, with its unit where the label does not say it: "5 min", "yes", "36 edge (1 machine)". */
+/** A value as it is read, with its unit where the label does not say it: "5 min", "yes", "36 edge (1 machine each)". */
 export function shownValue(key: FieldKey, input: ScenarioInput): string {
   const [field, value]: [Field, unknown] = [fields[key], input[key]];
   if (key === "milestones") return formatList((input.milestones ?? []).map(milestoneText));
@@ -219,11 +219,11 @@ export function shownValue(key: FieldKey, input: ScenarioInput): string {
   return typedText(key, input);
 }
 
-/** "licences 5,000 USD a month". */
+/** Formats each amount with its name and unit: "licenses $5,000/month". */
 function amountsOf(amounts: Amounts = {}, unit: string): string[] {
   return Object.entries(amounts).map(([name, value]) =>
     unit === "USD/month"
-      ? `${name.replaceAll("-", " ")} ${formatUsd(value)} a month`
+      ? `${name.replaceAll("-", " ").replace("licences", "licenses")} ${formatUsd(value)}/month`
       : `${name} ${formatQuantity(value, unit)}`
   );
 }
@@ -235,5 +235,5 @@ export function optionText({words}: Extract<Field, {type: "choice"}>, option: st
 const milestoneText = ({date, clusters}: Milestone) => `${formatCount(clusters, "clusters")} by ${shortDate(date)}`;
 
 function classText({name, clusters, controlPlaneMachines, workers}: ClusterClass): string {
-  return `${formatNumber(clusters)} ${name} (${formatCount(controlPlaneMachines + workers, "machines")})`;
+  return `${formatNumber(clusters)} ${name} (${formatCount(controlPlaneMachines + workers, "machines")} each)`;
 }

@@ -23,7 +23,7 @@ export function readMilestones(text: string): ReadMilestones {
   const missing = header ? [] : missingOf(filled[0]);
   if (missing.length)
     return {
-      problem: `${filled[0]?.place}: must name ${needed.join(" and ")}, and has no ${missing.join(" and no ")}`
+      problem: `${filled[0]?.place}: the header must include the columns ${formatList(needed)} (missing: ${missing.join(", ")})`
     };
   const names = header?.cells.map(columnName);
   const places = milestoneColumns.map((column) => names?.indexOf(column) ?? -1);

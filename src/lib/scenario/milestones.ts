@@ -23,7 +23,8 @@ export function parseMilestones(text: string): ReadMilestones {
 }
 
 export function checkMilestones(value: unknown): ReadMilestones {
-  if (!Array.isArray(value)) return {problem: "must be a list of {date, clusters, machines}"};
+  if (!Array.isArray(value))
+    return {problem: "must be a list of milestones with the fields date, clusters and machines"};
   const drafts = value.map((row: unknown, index): TableRow => {
     const record = isObject(row) ? row : {};
     const cells = milestoneColumns.map((column) => String(record[column] ?? ""));
@@ -43,7 +44,7 @@ export function fromDrafts(
   numbers: Pick<NumberOptions, "decimal" | "written"> = {written: "program"}
 ): ReadMilestones {
   const tooMany = drafts[MOST_MILESTONES];
-  if (tooMany) return {problem: `must be at most ${MOST_MILESTONES} milestones, and ${tooMany.place} is one more`};
+  if (tooMany) return {problem: `must have at most ${MOST_MILESTONES} milestones (${tooMany.place} exceeds the limit)`};
   const days = drafts.map(({cells: [day = ""]}) => day);
   const written: Written = {numbers, dateOf: dateReader(days, {takes: `must be ${DATE_FORM}`})};
   const milestones: Milestone[] = [];
@@ -61,24 +62,23 @@ function fromDraft({cells}: TableRow, written: Written, before: Milestone | unde
   const [day = "", clustersText = "", machinesText = "", ...more] = cells;
   const surplus = more.find(Boolean)?.slice(0, 40);
   if (surplus !== undefined)
-    return `must be ${milestoneColumns.join(", ")} and nothing more, got ${JSON.stringify(surplus)}`;
+    return `must contain only date, clusters and machines, got the extra value ${JSON.stringify(surplus)}`;
   const read = firstDay(written.dateOf(day), day);
   if ("problem" in read) return `date ${read.problem}`;
   const {date} = read;
-  if (before && date <= before.date)
-    return `date must be later than that of ${placeBefore}, ${before.date}, got ${date}`;
+  if (before && date <= before.date) return `date must be later than ${before.date} (${placeBefore}), got ${date}`;
   const clusters = countOf(clustersText, "clusters", written);
   if (typeof clusters === "string") return clusters;
   const machines = machinesText ? countOf(machinesText, "machines", written) : undefined;
   if (typeof machines === "string") return machines;
   if (machines !== undefined && machines < clusters)
-    return `machines must be at least the clusters, ${clusters}, got ${machines}`;
+    return `machines must be at least the number of clusters (${clusters}), got ${machines}`;
   return {date, clusters, machines};
 }
 
 function countOf(text: string, key: "clusters" | "machines", {numbers}: Written): number | string {
   const {min, max, unit} = fields[key];
-  if (!text) return `${key} must be a whole number from ${min} to ${max}, got nothing`;
+  if (!text) return `${key} must be a whole number from ${min} to ${max}, got an empty value`;
   const read = readNumber(text, {whole: true, min, max, unit, ...numbers});
   return "value" in read ? read.value : `${key} ${read.problem}`;
 }

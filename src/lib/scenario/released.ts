@@ -41,7 +41,7 @@ function capiOfFifth({provider, providerVersion = "newest", capiVersion = "auto"
 export const VERSION = ended.length + 1;
 
 /** The days on which the versions ended that did not name themselves. */
-export const endOf = {1: "21 December 2026", 2: "22 December 2026"} as const;
+export const endOf = {1: "December 21, 2026", 2: "December 22, 2026"} as const;
 
 const fieldsOfFirstTwo =
   `name clusters machines regions layout managementClusters edition basis etcdMembers rttMs controlPlaneMachines

@@ -26,7 +26,7 @@ export function runsOn(scenario: Scenario): RunsOn {
     ...(scenario.classes.length && {controlPlaneMachines: 0})
   };
   const found = runsOnChoices.findLast(({input}) => Object.entries(input).every(([key, value]) => had[key] === value));
-  if (!found) throw new Error(`no choice for the provider ${scenario.provider}`);
+  if (!found) throw new Error(`no option matches the provider ${scenario.provider}`);
   return found;
 }
 

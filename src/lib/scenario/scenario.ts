@@ -101,7 +101,7 @@ export function scenarioProblem(input: ScenarioInput): FieldProblem | undefined 
   const {clusters = defaultClusters(input), machines, classes = []} = input;
   const isShort = !classes.length && machines !== undefined && machines < clusters;
   if (isShort)
-    return {field: "machines", message: `must be at least the number of clusters, ${clusters}, got ${machines}`};
+    return {field: "machines", message: `must be at least the number of clusters (${clusters}), got ${machines}`};
   return (
     (classes.length ? classesDisagree(input) : undefined) ??
     providerVersionProblem(input) ??
@@ -115,7 +115,8 @@ function environmentsProblem(input: ScenarioInput): FieldProblem | undefined {
   for (const key of ["regions", "classes"] as const) {
     const known = (input[key] ?? fields[key].default).map(({name}) => name);
     const unknown = input.environments?.flatMap((one) => one[key] ?? []).find((name) => !known.includes(name));
-    const message = `must name ${key} of the fleet, ${known.join(", ") || "which has none"}, got "${unknown}"`;
+    const noun = key === "classes" ? "cluster profiles" : key;
+    const message = `must refer to the fleet's ${noun} (${known.join(", ") || "none are defined"}), got "${unknown}"`;
     if (unknown !== undefined) return {field: "environments", message};
   }
   return undefined;
@@ -138,16 +139,17 @@ function withKnownPlaces(input: ScenarioInput): ScenarioInput {
 
 function ownHostsProblem({ownHosts = {}, free = {}}: ScenarioInput): FieldProblem | undefined {
   if (free.hosts !== undefined && (free.hosts < 1 || !Number.isInteger(free.hosts)))
-    return {field: "free", message: `must be on a whole number of hosts from 1, got ${free.hosts}`};
+    return {field: "free", message: `must specify a whole number of hosts (at least 1), got ${free.hosts}`};
   const sizes = sizesIn(ownHosts);
   const [message] = sizes.flatMap((size, index) => {
     const {hosts = 0, usedPercent = 0, cpuPercent = 0} = size;
     const used = Math.max(usedPercent, cpuPercent);
-    if (hosts < 1 || !Number.isInteger(hosts))
-      return `must say how many hosts there are, a whole number from 1, got ${hosts}`;
-    if (used > 100) return `must be at most 100 % used, got ${used}`;
+    if (hosts < 1 || !Number.isInteger(hosts)) return `must specify a whole number of hosts (at least 1), got ${hosts}`;
+    if (used > 100) return `must have a utilization of at most 100%, got ${used}%`;
     const unsaid = sizes.flatMap(Object.keys).find((name) => size[name] === undefined);
-    return unsaid ? `must say the same of each size, got no ${unsaid} for size ${index + 1}` : [];
+    return unsaid
+      ? `must specify the same properties for every host size, but size ${index + 1} is missing ${unsaid}`
+      : [];
   });
   return message ? {field: "ownHosts", message} : undefined;
 }
@@ -160,10 +162,10 @@ function placesProblem(input: ScenarioInput): FieldProblem | undefined {
   const known = regionNames(input);
   const region = input.residency?.find((name) => !known.includes(name));
   const pair = Object.keys(input.regionRtt ?? {}).find((pair) => !isPairOf(known, pair));
-  const got = `${known.join(", ")}, got ${JSON.stringify(region ?? pair)}`;
-  if (region !== undefined) return {field: "residency", message: `must name regions of the fleet, ${got}`};
+  const got = `(${known.join(", ")}), got ${JSON.stringify(region ?? pair)}`;
+  if (region !== undefined) return {field: "residency", message: `must refer to the fleet's regions ${got}`};
   if (pair !== undefined)
-    return {field: "regionRtt", message: `must name two regions of the fleet, such as a/b, of ${got}`};
+    return {field: "regionRtt", message: `must use region/region pairs from the fleet's regions ${got}`};
   return undefined;
 }
 
@@ -171,10 +173,10 @@ function classesDisagree({clusters, machines, classes = []}: ScenarioInput): Fie
   const sums = sumOfClasses(classes);
   for (const key of ["clusters", "machines"] as const) {
     if (sums[key] > fields[key].max)
-      return {field: "classes", message: `must have at most ${fields[key].max} ${key} together, got ${sums[key]}`};
+      return {field: "classes", message: `must have at most ${fields[key].max} ${key} in total, got ${sums[key]}`};
     const given = {clusters, machines}[key];
     if (given !== undefined && given !== sums[key])
-      return {field: key, message: `must be the sum of the classes, ${sums[key]}, or left out, got ${given}`};
+      return {field: key, message: `must match the cluster profile total (${sums[key]}) or be omitted, got ${given}`};
   }
   return undefined;
 }
@@ -295,15 +297,15 @@ export const presets: readonly Preset[] = [
   {id: "small", label: "20 clusters", input: {clusters: 20}},
   {id: "medium", label: "60 clusters", input: {clusters: 60}},
   {id: "large", label: "300 clusters", input: {clusters: 300}},
-  {id: "edge", label: "1,000 one-machine clusters", input: {clusters: 1_000, machines: 1_000}},
+  {id: "edge", label: "1,000 single-node clusters", input: {clusters: 1_000, machines: 1_000}},
   {
     id: "regional",
-    label: "1,800 in three regions",
+    label: "1,800 clusters, 3 regions",
     input: {clusters: 1_800, machines: 45_000, regions: inRegions("us-west", "us-east", "eu")}
   },
   {
     id: "extreme",
-    label: "15,000 in five regions",
+    label: "15,000 clusters, 5 regions",
     input: {
       clusters: 15_000,
       machines: 100_000,
