@@ -54,6 +54,73 @@ test("what beginners ask in public leads to its answer", () => {
   ).toEqual([]);
 });
 
+/** Returns the terms whose first result is not an expected place. */
+const missedAtTop = (terms: Readonly<Record<string, RegExp>>): string[] =>
+  Object.entries(terms).flatMap(([term, answer]) => {
+    const [first = "no results"] = search(term).map(placeOf);
+    return answer.test(first) ? [] : `${term}: ${first}`;
+  });
+
+test("standard terms lead to the right place first", () => {
+  expect(
+    missedAtTop({
+      BOM: /^bill$|^index#bill$/,
+      TCO: /^cost$/,
+      "N+1": /^index#room$|^limits#failures$/,
+      "blast radius": /^limits#failures$|^layouts$/,
+      RTO: /^limits#failures$|^setting outageMinutes$/,
+      PDF: /^memo$/,
+      compare: /^memo$/,
+      checklist: /^configuration#plan$/,
+      HPA: /^workload#control-plane$/
+    })
+  ).toEqual([]);
+});
+
+test("glossary terms lead to the right place", () => {
+  expect(
+    missed({
+      fleet: /^setting (clusters|machines|fleetController)$|^growth$/,
+      machine: /^setting machines$/,
+      "cluster profile": /^setting classes$/,
+      "management cluster": /^index$|^setting managementClusters$|^layouts$/,
+      "management plane": /^cost$|^index$/,
+      platform: /^setting platform$/,
+      VM: /^index(#bill)?$|^bill$/,
+      "existing hosts": /^setting ownHosts$/,
+      "new servers": /^bill$|^setting hosts$/,
+      "bill of materials": /^bill$|^index#bill$/,
+      tier: /^index#bill$/,
+      "dedicated nodes": /^setting \w+Nodes$/,
+      "global tier": /^bill$/,
+      "fleet controller": /^setting fleetController$/,
+      layout: /^layouts$/,
+      "calculated sizing": /^setting basis$/,
+      guide: /^measurements#guides$/,
+      "scale tier": /^measurements#guides$/,
+      "required today": /^index#bill$|^memo#order$/,
+      "reserve now": /^growth$/,
+      capacity: /^index(#room)?$|^limits$/,
+      headroom: /^setting headroomPercent$/,
+      utilization: /^index#room$|^(limits|growth)#/,
+      "hard limit": /^limits$/,
+      "soft limit": /^limits$/,
+      parameter: /^measurements/,
+      unmanaged: /^limits#failures$/,
+      failover: /^layouts$/,
+      upfront: /^cost$/,
+      CapEx: /^cost$/,
+      OpEx: /^cost$/,
+      "amortized monthly": /^cost$/,
+      "P90 budget": /^cost#uncertainty$/,
+      "price book": /^cost#prices$|^setting priceBook$/,
+      simulation: /^cost#uncertainty$/,
+      snapshot: /^verification/,
+      "health check": /^verification$/
+    })
+  ).toEqual([]);
+});
+
 /** Model-labelled, as those below. */
 const others = {
   "do savings plans pay off": /^cost#books$|^setting commitment$/,

@@ -1,9 +1,11 @@
-# Each line of `synonyms` has words and phrases that a search takes for one another. Endings do not matter.
+# Search treats the words and phrases on each line of `synonyms` as equivalent. Word endings are ignored.
 synonyms:
   - management cluster, hub, mgmt, seed, manager cluster
   - manager, controller, operator
   - control plane, master
-  - machine, node, vm, instance, server, host
+  - machine, node
+  - vm, virtual machine, instance
+  - host, hypervisor, physical server
   - instance type, machine type, vm size, flavor, flavour, shape, sku, which machine
   - how big, how large, size, sizing, requirement, spec, specification
   - how many, capacity, maximum, max, at most, scale, scalability, carry, handle, can take, ceiling
@@ -17,13 +19,23 @@ synonyms:
   - latency, fsync, round trip, rtt, lag, delay
   - iops, throughput, disk speed
   - cost, price, money, budget, spend, pay, expensive, cheap, cheaper, usd, tco, capex, opex, fee
+  - tco, total cost of ownership, total cost
+  - amortized, amortised, amortization, amortisation, depreciation
+  - parameter, constant
+  - simulation, monte carlo, p90
+  - price book, price list, rate card
+  - on premises, on prem, onprem, own hardware
   - licence, license
-  - commitment, commit, reserved instance, savings plan, discount, upfront
-  - order, buy, purchase, procurement, quote, bom, bill of materials, shopping
+  - commitment, commit, reserved instance, savings plan, discount, prepaid
+  - order, buy, purchase, procurement, quote, rfq, shopping
+  - bom, bill of materials, parts list
   - fail, outage, die, dies, crash, go down, goes down, lost, lose, disaster
   - high availability, highly available, ha, redundancy, redundant, resilience, survive, quorum, spof
+  - n+1, spare node, spare host
+  - blast radius, failure domain, fault domain
+  - rto, recovery time, mttr, downtime
   - take over, takeover, failover, standby, disaster recovery, dr
-  - backup, back up, restore, snapshot, recover, recovery, velero
+  - backup, back up, restore, recover, recovery, velero
   - upgrade, update, rollout, roll out, new version
   - create, provision, bootstrap, spin up
   - grow, growth, forecast, future, next year, run out, outgrow
@@ -36,6 +48,12 @@ synonyms:
   - region, multi region, geography, country, data centre, data center, datacenter
   - residency, stay in, sovereignty, gdpr, regulation, compliance
   - layout, topology, architecture
+  - cluster profile, cluster class, cluster type, kind of cluster
+  - centralized, centralised
+  - utilization, utilisation, usage
+  - hpa, horizontal pod autoscaler, horizontal autoscaler
+  - pdf, print
+  - checklist, check list, todo, runbook
   - managed control plane, eks, aks, gke
   - argo cd, argocd, argo
   - vsphere, vmware, esxi

@@ -7,7 +7,7 @@ import type {Library} from "../lib/catalog/load.js";
 import {demandFigures} from "../lib/catalog/vocabulary.js";
 import {parts} from "../lib/config/parts.js";
 import {type FieldKey, fieldKeys, fields} from "../lib/scenario/fields.js";
-import {formatExact} from "../lib/text/format.js";
+import {formatExact, formatQuantity} from "../lib/text/format.js";
 import type {Findable, Vocabulary} from "../lib/text/search.js";
 import {readData} from "./read-data.js";
 
@@ -41,7 +41,7 @@ const nameOf = (path: string) => path.replace("pages/", "") || "index";
 function at(section: string, row = ""): Pick<Entry, "place" | "address"> {
   const [name, id = ""] = sectionNow(section.replace(/^index/, "")).split("#");
   const page = sitePages.find(({path}) => nameOf(path) === (name || "index"));
-  if (!page) throw new Error(`search: there is no page for ${section}`);
+  if (!page) throw new Error(`search: no page found for ${section}`);
   return {place: page.title, address: `${page.path && `${page.path}.html`}${id && `#${id}`}${row && `:${row}`}`};
 }
 
@@ -102,20 +102,20 @@ function rows({catalog, operations, reference}: Library): Entry[] {
     ),
     ...catalog.notIncluded.map(({item, why}) => row(at("cost#not-included"), item, why, "cost")),
     ...catalog.components.map(({label, topic}) =>
-      row(at("bill#platform"), label, "What it takes, where the plan has it.", topic)
+      row(at("bill#platform"), label, "Resource use of this component, if the plan includes it.", topic)
     ),
     ...parts.map(({name, about}) => row(at("configuration#files"), `Files: ${name}`, about)),
     ...Object.values(demandFigures).map(({label, unit}) =>
-      row(at("limits#demand"), label, `For this plan, in ${unit}.`)
+      row(at("limits#demand"), label, `Estimate for this plan (${unit}).`)
     ),
     ...reference.workloadConstants.map(({label}) =>
-      row(at("workload#control-plane"), label, "Of one workload cluster.", "", weights.constant)
+      row(at("workload#control-plane"), label, "Applies to a single workload cluster.", "", weights.constant)
     ),
     ...constants.map(({id, label, value, unit, kind, source}) =>
       row(
         at("measurements#sources", source),
         label,
-        `${formatExact(value)} ${unit ?? ""}, ${kind}`,
+        `${formatQuantity(value, unit ?? "", formatExact)} (${kind})`,
         id,
         weights.constant
       )

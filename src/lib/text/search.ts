@@ -30,6 +30,8 @@ const stemsOf = (text: string) => (text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [
 const [TITLE, NOTE, TEXT, K1, B] = [3, 1.5, 1, 1.2, 0.5];
 /** What the very word counts, beside its meaning that its synonyms have as well. */
 const EXACT = 0.3;
+/** The score multiplier for an entry whose title is exactly the query. */
+const TITLE_MATCH = 2;
 /** What fits less than this share of the best is left out. */
 const LEAST = 0.4;
 
@@ -51,12 +53,13 @@ export function searchOf<T extends Findable>(all: readonly T[], {synonyms, ignor
       (same) => sum(same, ({weight}) => weight),
       ({term}) => term
     );
-    return {entry, counts, length: terms.length};
+    return {entry, counts, length: terms.length, title: stemsOf(entry.title).join(" ")};
   });
   const usual = mean(indexed, ({length}) => length) ?? 1;
   const known = [...new Set(indexed.flatMap(({counts}) => [...counts.keys()]))];
 
   return (query: string): T[] => {
+    const phrase = stemsOf(query).join(" ");
     const last = stemsOf(query).at(-1);
     const asked = [...new Set(termsOf(query))].map((term) => {
       const terms = term === last && !known.includes(term) ? known.filter((one) => one.startsWith(term)) : [term];
@@ -64,11 +67,12 @@ export function searchOf<T extends Findable>(all: readonly T[], {synonyms, ignor
       const share = meanings.some((same) => same.includes(` ${term} `)) ? EXACT : 1;
       return {counts, rarity: share * Math.log(1 + all.length / (1 + counts.filter(Boolean).length))};
     });
-    const scored = indexed.map(({entry, length}, index) => {
+    const scored = indexed.map(({entry, length, title}, index) => {
       const slack = K1 * (1 - B + (B * length) / usual);
       const fit = sum(asked, ({counts: {[index]: count = 0}, rarity}) => (rarity * count) / (count + slack));
       const covered = sum(asked, ({counts, rarity}) => (counts[index] ? rarity : 0));
-      return {entry, score: entry.weight * fit * Math.sqrt(covered)};
+      const boost = title === phrase ? TITLE_MATCH : 1;
+      return {entry, score: boost * entry.weight * fit * Math.sqrt(covered)};
     });
     const best = scored.sort((a, b) => descending(a.score, b.score))[0]?.score ?? 0;
     return scored.filter(({score}) => score > LEAST * best).map(({entry}) => entry);
