@@ -33,6 +33,7 @@ export async function openList(key: ListKey, table: (form: TableForm) => Promise
 function milestonesIn(text: string) {
   const read = readMilestones(text);
   if ("problem" in read) throw new Error(read.problem);
-  if (!read.milestones.length) throw new Error("must have at least one line of date, clusters, machines");
+  if (!read.milestones.length)
+    throw new Error("must have at least one row with a date, a cluster count and an optional machine count");
   return {value: read.milestones, notes: read.notes ?? []};
 }

@@ -29,7 +29,9 @@ export function dateReader(column: readonly string[], options: DateOptions = {})
     }
     const meant = order ?? usual;
     const date = meant && {dayFirst, monthFirst}[meant];
-    return date ? {date} : {problem: `must be written as ${dayFirst} or ${monthFirst}, got ${JSON.stringify(text)}`};
+    return date
+      ? {date}
+      : {problem: `must be written as ${dayFirst} or ${monthFirst} to avoid ambiguity, got ${JSON.stringify(text)}`};
   };
 }
 
@@ -40,7 +42,7 @@ export function readDate(text: string, options?: DateOptions): ReadDate {
 const FIRST_YEAR = 2000;
 const LAST_YEAR = 2199;
 
-export const DATE_FORM = `a month such as 2027-01 or a day such as 2027-01-31, from ${FIRST_YEAR} to ${LAST_YEAR}`;
+export const DATE_FORM = `a date between ${FIRST_YEAR} and ${LAST_YEAR}, such as 2027-01 or 2027-01-31`;
 
 /** Reads a day, or a month as its first day, as an ISO date in UTC; or says what is wrong, in words that follow a name. */
 export function parseDate(text: string, takes = `must be ${DATE_FORM}`): ReadDate {
@@ -157,10 +159,10 @@ export function daysInMonth(year: number, month: number): number {
 function hintFor(text: string): string {
   const plain = plainText(text);
   const [, year] = OCTOBER.exec(plain) ?? [];
-  if (year) return `: write ${year}-01 or ${year}-10`;
-  if (/^[2-9]\d{4}$/.test(plain)) return ": give the cells a date format, and save it again";
+  if (year) return ` (use ${year}-01 or ${year}-10)`;
+  if (/^[2-9]\d{4}$/.test(plain)) return " (format the cells as dates and save the file again)";
   const isDay = /^\D*\d\d?\D*$/.test(plain) && namedDate(`${plain} 2000`) !== undefined;
-  return isDay ? ": write its year with four digits" : "";
+  return isDay ? " (include a four-digit year)" : "";
 }
 
 /** "March 2027". */

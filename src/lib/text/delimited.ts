@@ -86,5 +86,5 @@ function cellText(text: string, start: number, end: number, isQuoted: boolean): 
 
 function tooManyCells(row: number): string {
   const limit = MAX_CELLS.toLocaleString("en-US");
-  return `row ${row}: the table exceeds ${limit} cells; delete the columns and stray cells that are not needed`;
+  return `row ${row}: the table exceeds ${limit} cells. Delete unused columns and stray cells`;
 }

@@ -35,7 +35,8 @@ export function inPieces(text: string, fillingOf: (name: string) => Filling): Pi
     const [, name, or, one, several] = place.exec(part) ?? [];
     if (name === undefined) return part ? [{text: part}] : [];
     const filling = fillingOf(name);
-    if (filling === undefined || filling === null) throw new Error(`nothing is given for {${name}} in: ${text}`);
+    if (filling === undefined || filling === null)
+      throw new Error(`no value for the placeholder {${name}} in: ${text}`);
     const isOne = filling === 1 || (typeof filling === "object" && filling.length === 1);
     const next = isOne ? one : several;
     return [{text: written(filling, or), name}, ...(next ? [{text: ` ${next}`}] : [])];

@@ -131,11 +131,14 @@ export function formatList(words: readonly string[], joined = "and"): string {
   return words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} ${joined} ${words.at(-1)}`;
 }
 
+/** Returns the display name of a scale tier, such as "Medium" or "XL". */
 export function tierName(id: string): string {
-  return id === "xl" ? "XL" : id;
+  return id === "xl" ? "XL" : upperFirst(id);
 }
 
-const names = /^(Prism|Prometheus)\b/;
+/** Matches a text that starts with a product name or a CamelCase word such as MachineDeployment. */
+const names =
+  /^(?:Argo|Azure|Cluster API|Flux|Google|Hetzner|Kubernetes|Metal3|Nutanix|Oracle|Prism|Prometheus|Proxmox|Rancher|Thanos|[A-Z][a-z]+[A-Z]\w*)\b/;
 
 /** A label as it stands inside a sentence: "Backups of etcd" as "backups of etcd"; names and abbreviations stay. */
 export function lowerFirst(text: string): string {
@@ -143,7 +146,7 @@ export function lowerFirst(text: string): string {
 }
 
 /** The sentences of a text, of which pages have the first as their title. */
-export const sentences = (text: string) => text.split(/(?<=[.?!]) +(?=[A-Z0-9"])/);
+export const sentences = (text: string) => text.split(/(?<=[.?!]) +(?=[A-Z0-9"$]|etcd\b)/);
 
 export const upperFirst = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 

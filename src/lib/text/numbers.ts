@@ -38,7 +38,7 @@ export function readNumber(text: string, options: NumberOptions = {}): ReadNumbe
 }
 
 function eitherOf(one: string, other: string, text: string): ReadNumber {
-  return {problem: `must be written as ${one} or ${other}, got ${quoted(text)}`};
+  return {problem: `must be written as ${one} or ${other} to avoid ambiguity, got ${quoted(text)}`};
 }
 
 /** What the numbers of a table show to be their decimal sign; undefined where none shows it, or some disagree. */
@@ -126,22 +126,22 @@ function refusal(text: string, readings: readonly number[], options: NumberOptio
   const [value] = readings;
   const takes = options.takes ?? rangeText(options);
   if (value === undefined) {
-    const inUnit = unit && /\d\s*\p{L}/u.test(text) ? ` in ${unit}` : "";
+    const inUnit = unit && /\d\s*\p{L}/u.test(text) ? ` (in ${unit})` : "";
     return {problem: `${takes}${inUnit}, got ${quoted(text)}`};
   }
   const problem = `${takes}, got ${String(value) === text.trim() ? value : quoted(text)}`;
   if (whole && Number.isFinite(value) && !Number.isInteger(value)) {
     const [grouped] = plainDigits(text.trim(), {whole});
-    return {problem: grouped?.includes(".") === false ? `${problem}: write ${grouped} for thousands` : problem};
+    return {problem: grouped?.includes(".") === false ? `${problem} (did you mean ${grouped}?)` : problem};
   }
   if (percent && value > max && value / 100 <= max)
-    return {problem: `${problem}: write ${Number(`${value}e-2`)} or ${value}%`};
+    return {problem: `${problem} (use ${Number(`${value}e-2`)} or ${value}%)`};
   if (readings.every((reading) => reading > max)) return {problem, nearest: max};
   return readings.every((reading) => reading < min) ? {problem, nearest: min} : {problem};
 }
 
 function rangeText({whole, min, max, percent}: NumberOptions): string {
-  const kind = percent ? "share" : whole ? "whole number" : "number";
+  const kind = percent ? "fraction" : whole ? "whole number" : "number";
   if (min !== undefined && max !== undefined) return `must be a ${kind} from ${min} to ${max}`;
   if (min !== undefined) return `must be a ${kind} of at least ${min}`;
   return `must be a ${kind}${max === undefined ? "" : ` of at most ${max}`}`;

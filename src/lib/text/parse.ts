@@ -147,9 +147,8 @@ const DEEPEST = 100;
 /** @throws Error in words that follow the name of the file */
 export function parseJson(text: string): unknown {
   if (text.trim() === "") throw new Error("is empty");
-  if (bracketsAt(text, 0).deepest > DEEPEST)
-    throw new Error(`is nested too deeply: at most ${DEEPEST} brackets may be open at once`);
-  return naming("is not JSON:", () => JSON.parse(text));
+  if (bracketsAt(text, 0).deepest > DEEPEST) throw new Error(`exceeds the maximum JSON nesting depth of ${DEEPEST}`);
+  return naming("is not valid JSON:", () => JSON.parse(text));
 }
 
 /** Puts a flag, a file or a place in front of what is wrong with it; nothing where the name is empty. */
@@ -183,13 +182,13 @@ export const MOST_NAME = 40;
 export function nameProblem(name: string, signs: string, most = MOST_NAME): string | undefined {
   const isName =
     name && name.length <= most && !hasControl(name) && !signs.split(" ").some((sign) => name.includes(sign));
-  const rule = `must have names of 1 to ${most} characters without ${signs} and control characters`;
+  const rule = `must have names of 1 to ${most} characters, without control characters or separators (${signs})`;
   return isName ? undefined : `${rule}, got ${quoted(name)}`;
 }
 
 export function repeatedName(names: readonly string[]): string | undefined {
   const repeated = names.find((name, index) => names.indexOf(name) < index);
-  return repeated === undefined ? undefined : `must have different names, got ${JSON.stringify(repeated)} twice`;
+  return repeated === undefined ? undefined : `must have unique names, got ${JSON.stringify(repeated)} twice`;
 }
 
 /** A name of at most so many characters that is not taken: "edge", or else "edge (2)". */
