@@ -28,7 +28,7 @@ export default {
 <script type="module" src="/components/site.js"></script>`,
   header: ({path}: {path: string}) => headerOf(pageAt(path)),
   markdownIt: withAnswer,
-  footer: `<a href="/pages/measurements">Where every number is from</a>. Headroom is an independent project, not affiliated with or endorsed by Nutanix, Inc. Nutanix, NKP, Prism and AHV are its trademarks, used to identify products. Edition limits come from an unattributed guide: confirm them with the vendor.`
+  footer: `<a href="/pages/measurements">Sources and methodology</a>. Headroom is an independent project, not affiliated with or endorsed by Nutanix, Inc. Nutanix, NKP, Prism and AHV are trademarks of Nutanix, Inc., used only to identify its products. NKP edition limits come from an unofficial guide. Confirm them with Nutanix.`
 };
 
 function titleOf({path, title}: SitePage): string {
@@ -66,7 +66,7 @@ function withAnswer<Markdown extends MarkdownIt>(markdown: Markdown): Markdown {
     const tabs = links.length > 1 ? `<nav class="tabs" aria-label="${current.menu}">${links.join("")}</nav>` : "";
     return render(tokens, options, page).replace(
       /<h1.*?<\/h1>\s*(<p class="lead">.*?<\/p>)?/s,
-      (answer) => `<div class="answer">${answer.replace("<observablehq-loading>", "$&Working it out …")}${tabs}</div>\n`
+      (answer) => `<div class="answer">${answer.replace("<observablehq-loading>", "$&Calculating…")}${tabs}</div>\n`
     );
   };
   return markdown;

@@ -19,7 +19,7 @@ export type Changes = {readonly [Key in FieldKey]?: ScenarioInput[Key] | undefin
 export const inBar: readonly FieldKey[] = ["clusters", "machines", "to", "growthPercent", "by", "provider", "platform"];
 
 /**
- * The inputs that are always there, read as a sentence. On a phone one line says what they hold, and its button opens them.
+ * Creates the inputs that are always visible. On a phone, they collapse into a one-line summary with an Edit button.
  *
  * @param end the buttons behind them
  */
@@ -41,18 +41,21 @@ export function barInput(set: (changes: Changes) => void, editRegions: () => voi
     set({clusters: next as number | undefined, machines: raised});
   };
 
-  const dial = (key: "clusters" | "machines", words: string, use: (next: unknown) => void) =>
-    html`<span class="dial">${labelled(key, part(typedControl(key, use)), words)}${part(slider(key, use))}</span>`;
+  const dial = (key: "clusters" | "machines", label: string, use: (next: unknown) => void) =>
+    html`<span class="dial">${labelled(key, part(typedControl(key, use)), label)}${part(slider(key, use))}</span>`;
+  const captioned = (control: HTMLElement, caption: string): HTMLElement =>
+    html`<span class="dial">${control}<small aria-hidden="true">${caption}</small></span>`;
+  const provider = captioned(labelled("provider", part(runsOnControl(set))), "Provider");
+  const platform = captioned(labelled("platform", part(choiceControl("platform", setter("platform")))), "Platform");
   const regions = html`<button type="button" class="chip" onclick=${editRegions}></button>`;
-  const bar = html`<div class="bar">${dial("clusters", "clusters with", setClusters)}${dial("machines", "machines, then", setter("machines"))}
-    ${part(growthInput(set))}<i></i>${labelled("provider", part(runsOnControl(set)))}
-    ${labelled("platform", part(choiceControl("platform", setter("platform"))))}${regions}${part(freeInput(set))}${end}</div>`;
+  const bar = html`<div class="bar">${dial("clusters", "Clusters", setClusters)}${dial("machines", "Machines", setter("machines"))}
+    ${part(growthInput(set))}<i></i>${provider}${platform}${regions}${part(freeInput(set))}${end}</div>`;
 
   const [fleet, where] = [html`<b></b>`, html`<small></small>`];
-  const opener = html`<button type="button" aria-expanded="false">Change</button>`;
+  const opener = html`<button type="button" aria-expanded="false">Edit</button>`;
   opener.addEventListener("click", () => {
     opener.ariaExpanded = String(opener.ariaExpanded !== "true");
-    opener.textContent = opener.ariaExpanded === "true" ? "Done" : "Change";
+    opener.textContent = opener.ariaExpanded === "true" ? "Done" : "Edit";
   });
   return Object.assign(html`<div><p class="short-form"><span>${fleet}${where}</span>${opener}</p>${bar}</div>`, {
     show(scenario: Scenario, input: ScenarioInput) {
@@ -63,27 +66,30 @@ export function barInput(set: (changes: Changes) => void, editRegions: () => voi
   });
 }
 
+/** Wraps a control in a label, with optional text before it and a unit after it. */
 function labelled(
   key: FieldKey,
   {control, message}: {control: HTMLElement; message: HTMLElement | string},
-  words: Node | string = ""
-) {
+  text = "",
+  unit = ""
+): HTMLElement {
   control.ariaLabel ??= fields[key].label;
   control.id ||= fieldId(fields[key]);
-  return html`<label title=${fields[key].help}>${control} ${words}${message}</label>`;
+  return html`<label title=${fields[key].help}>${text} ${control} ${unit}${message}</label>`;
 }
 
-/** One box for how the fleet grows, "200" or "+ 20 % a year", and one for the day. What nobody entered is called assumed. */
+/** Creates one box for growth, either a target ("200") or a rate ("+20%/year"), and one for the end date. */
 function growthInput(set: (changes: Changes) => void): FieldInput {
   const grows = typedBox(
     {...fields.to, label: "Growth"},
     (next) => set({...noGrowth, ...(next as Changes)}),
     readGrowth
   );
-  grows.control.ariaLabel = "Clusters later, or growth in per cent a year";
+  grows.control.ariaLabel = "Growth rate or target cluster count";
   grows.control.inputMode = "text";
   const by = typedControl("by", (by) => set({by: by as string | undefined}));
-  const [words, hint] = [html`<span></span>`, html`<small></small>`];
+  by.control.ariaLabel = "Until (end date)";
+  const hint = html`<small></small>`;
   const show = (scenario: Scenario, input: ScenarioInput) => {
     const {to, horizon, mode, per} = scenario;
     const text = to === "none" ? rateOf(scenario) : String(to);
@@ -94,16 +100,22 @@ function growthInput(set: (changes: Changes) => void): FieldInput {
       addMonths(growthFrom(scenario, new Date().toISOString().slice(0, 10)).start, horizon)
     );
     grows.control.classList.toggle("rate", to === "none");
-    words.textContent = to === "none" ? "until" : "clusters by";
-    hint.textContent = text ? "" : isGrowing(scenario) ? "as set under More" : "assumed: enter clusters or a rate";
+    hint.textContent = describeGrowthBox(scenario);
   };
   return Object.assign(
-    html`<span class="dial growing"><span>${labelled("to", grows, words)} ${labelled("by", by)}</span>${hint}</span>`,
+    html`<span class="dial growing"><span>${labelled("to", grows, "Growth")} ${labelled("by", by, "Until")}</span>${hint}</span>`,
     {show}
   );
 }
 
-const rateText = (percent: number, per = "year") => `${percent < 0 ? "−" : "+"} ${Math.abs(percent)} % a ${per}`;
+/** Returns the hint below the growth box, or "" if the box shows a rate that the user entered. */
+function describeGrowthBox(scenario: Scenario): string {
+  if (scenario.to !== "none") return `Target: ${formatCount(scenario.to, "clusters")}`;
+  if (rateOf(scenario)) return "";
+  return isGrowing(scenario) ? "Defined in Settings" : "Default. Enter a rate or a target cluster count.";
+}
+
+const rateText = (percent: number, per = "year") => `${percent < 0 ? "−" : "+"}${Math.abs(percent)}%/${per}`;
 
 /** What is entered takes the place of what was said of the growth before. */
 const noGrowth: Changes = {to: undefined, growthPercent: undefined, mode: undefined, clustersPercent: undefined};
@@ -117,7 +129,7 @@ function readGrowth(text: string): Checked {
   const [, monthly] = /^(.*%)\s*(?:(?:a|per|each|\/)\s*month|monthly)\s*$/i.exec(text) ?? [];
   const [, rate = monthly] = /^(.*%)\s*(?:(?:a|per|each|\/)\s*(?:year|yr?)|yearly|p\.? ?a\.?)?\s*$/i.exec(text) ?? [];
   if (rate === undefined && /%|^\s*[+−-]/.test(text))
-    return {problem: `must be clusters such as 200, or a rate such as + 20 % a year, got ${JSON.stringify(text)}`};
+    return {problem: `must be a cluster count such as 200 or a rate such as 20%/year, got ${JSON.stringify(text)}`};
   const key = rate === undefined ? "to" : "growthPercent";
   const checked = parseField(fields[key], rate ?? text, "box");
   if ("problem" in checked) return {problem: checked.problem};
@@ -144,15 +156,15 @@ const isOnOwnHosts = ({priceBook, hosts}: Scenario) => priceBook === "onprem" &&
 function freeInput(set: (changes: Changes) => void): FieldInput {
   let free: Scenario["free"] = {};
   const boxes = Object.entries({vcpu: "vCPU", memoryGiB: "GiB"}).map(([name, unit]) => {
-    const label = `${unit} free on your hosts`;
+    const label = `Available host capacity (${unit})`;
     const box = typedBox({...fields.free, ...decimalFrom(0, fields.free.max, unit), label, default: "none"}, (next) => {
       const {[name]: _, ...others} = free;
       set({free: typeof next === "number" ? {...others, [name]: next} : others});
     });
     Object.assign(box.control, {ariaLabel: label, id: fieldId({label: `free ${unit}`}), placeholder: "?"});
-    return {name, write: box.write, element: labelled("free", box, unit)};
+    return {name, write: box.write, element: labelled("free", box, "", unit)};
   });
-  const root = html`<span class="dial free"><span>${boxes.map(({element}) => element)}</span><small>Free on your hosts</small></span>`;
+  const root = html`<span class="dial free"><span>${boxes.map(({element}) => element)}</span><small>Available host capacity</small></span>`;
   const show = (scenario: Scenario) => {
     free = scenario.free;
     root.hidden = !isOnOwnHosts(scenario);
@@ -168,13 +180,13 @@ function regionsText({regions}: Scenario): string {
     : first.name;
 }
 
-/** "60 clusters, 200 by December 2028", and where they run. */
+/** "60 clusters, target 200 by December 2028", and where they run. */
 function shortForm(scenario: Scenario): [string, string] {
   const {clusters, to, by} = scenario;
   const rate = rateOf(scenario) && `, ${rateOf(scenario)}`;
-  const later = to === "none" ? rate : `, ${formatNumber(to)} ${by === "none" ? "later" : `by ${dateText(by)}`}`;
+  const later = to === "none" ? rate : `, target ${formatNumber(to)}${by === "none" ? "" : ` by ${dateText(by)}`}`;
   const free = isOnOwnHosts(scenario) ? shownValue("free", scenario) : "";
   const where = [runsOn(scenario).name, optionText(fields.platform, platformIdOf(scenario))];
   if (scenario.regions.length > 1) where.push(regionsText(scenario));
-  return [formatCount(clusters, "clusters") + later, where.join(", ") + (free && `; ${free} free`)];
+  return [formatCount(clusters, "clusters") + later, where.join(", ") + (free && `; ${free} available`)];
 }

@@ -21,7 +21,7 @@ export function chart(title: string, options: (width: number) => Plot.PlotOption
     const drawing = place.querySelector<SVGSVGElement>("svg:last-of-type");
     if (drawing) save(`${title.slice(0, 60)}.svg`, svgFile(drawing, title), "image/svg+xml");
   };
-  const button = html`<button type="button" class="quiet take" aria-label=${`Save as SVG: ${title}`} onclick=${take}>SVG</button>`;
+  const button = html`<button type="button" class="quiet take" aria-label=${`Download SVG: ${title}`} onclick=${take}>Download SVG</button>`;
   const root = html`<figure class="chart"><figcaption>${title} ${button}</figcaption>${place}</figure>`;
   const draw = (width: number) => {
     const drawn = Plot.plot(options(Math.max(LEAST_WIDTH, width)));

@@ -21,7 +21,7 @@ import {formatQuantity} from "../lib/text/format.js";
 import type {FieldInput} from "./inputs.js";
 
 interface RowsOptions<Row> {
-  /** What a row is, as in "Add a region". */
+  /** What a row is, as in "Add region". */
   readonly noun: string;
   readonly most: number;
   /** The columns by their keys; a list of choices in place of a box where it has options. */
@@ -38,7 +38,7 @@ function rowsEditor<Row extends object>({noun, most, columns, options, add, remo
   const keys = Object.keys(columns) as (keyof Row)[];
   const body = html`<tbody></tbody>`;
   const message = html`<p class="message" role="alert"></p>`;
-  const more = html`<button type="button" onclick=${() => write(add(rows))}>Add a ${noun}</button>`;
+  const more = html`<button type="button" onclick=${() => write(add(rows))}>Add ${noun}</button>`;
   const head = keys.map((key) => html`<th scope="col">${columns[key]}</th>`);
   const root = html`<div class="rows"><table><thead><tr>${head}<td></td></tr></thead>${body}</table>${more}${message}</div>`;
   let rows: readonly Row[] = [];
@@ -51,13 +51,13 @@ function rowsEditor<Row extends object>({noun, most, columns, options, add, remo
 
   function report(): void {
     const problem = use(rows);
-    message.textContent = problem && `${problem} The last valid list stays in use.`;
+    message.textContent = problem && `${problem} The last valid list is still in use.`;
   }
 
   function line(row: Row, index: number): HTMLElement {
     const cells = keys.map((key) => {
       const choices = options?.[key]?.map((option) => html`<option selected=${option === row[key]}>${option}</option>`);
-      const name = `${columns[key]} of ${noun} ${index + 1}`;
+      const name = `${columns[key]} for ${noun} ${index + 1}`;
       const box = html<HTMLInputElement>`${choices ? html`<select>${choices}</select>` : html`<input type="text" value=${row[key]}>`}`;
       box.ariaLabel = name;
       box.addEventListener("change", () => {
@@ -113,7 +113,7 @@ export function classesEditor(
 ): FieldInput {
   let scenario: Scenario | undefined;
   const editor = rowsEditor<ClassDraft>({
-    noun: "kind",
+    noun: "profile",
     most: fields.classes.most,
     columns: {...classLabels, controlPlaneMachines: "Control plane", machineDeployments: "MDs"},
     add: (rows) => [...rows, nextDraft(rows)],
@@ -124,8 +124,8 @@ export function classesEditor(
       return problem ?? "";
     }
   });
-  const begin = html`<button type="button" onclick=${() => set({classes: scaleClasses(commonClasses, scenario?.clusters ?? 1)})}>Different kinds of clusters</button>`;
-  const end = html`<button type="button" onclick=${() => set({classes: undefined, ...sumOfClasses(scenario?.classes ?? [])})}>One kind of cluster</button>`;
+  const begin = html`<button type="button" onclick=${() => set({classes: scaleClasses(commonClasses, scenario?.clusters ?? 1)})}>Use cluster profiles</button>`;
+  const end = html`<button type="button" onclick=${() => set({classes: undefined, ...sumOfClasses(scenario?.classes ?? [])})}>Remove all profiles</button>`;
   const sums = html`<p class="aside"></p>`;
   const table = shownWhenNew(editor, ({classes}) => classes, toClassDrafts);
   const list = html`<div>${table}${sums}${end}</div>`;
@@ -136,7 +136,7 @@ export function classesEditor(
       [begin.hidden, list.hidden] = [classes.length > 0, classes.length === 0];
       table.show(next, {});
       const {clusters, machines} = sumOfClasses(classes);
-      sums.textContent = `Control plane, workers and MachineDeployments (MDs) are those of one cluster. Together ${formatQuantity(clusters, "clusters")}, ${formatQuantity(machines, "machines")}.`;
+      sums.textContent = `Control plane machines, workers and MachineDeployments (MDs) are per cluster. Total: ${formatQuantity(clusters, "clusters")}, ${formatQuantity(machines, "machines")}.`;
     }
   });
 }

@@ -4,6 +4,7 @@ import type {Catalog} from "../lib/catalog/tables.js";
 import type {Explanation} from "../lib/model/explanation.js";
 import {explain} from "../lib/plan/explain.js";
 import type {Plan} from "../lib/plan/plan.js";
+import {fieldNamed, fields} from "../lib/scenario/fields.js";
 import {formatLink, pageParametersOf, withPageParameters} from "../lib/scenario/link.js";
 import {formatQuantity, upperFirst} from "../lib/text/format.js";
 import {messageOf} from "../lib/text/parse.js";
@@ -39,7 +40,7 @@ export function download(
       save(fileName(what, plan.scenario, ending), await make(plan, catalog, link));
       said.textContent = "";
     } catch (error) {
-      said.textContent = `Not saved: ${messageOf(error)}.`;
+      said.textContent = `Download failed: ${messageOf(error)}.`;
     }
   };
   return html`<span class="download"><button type="button" onclick=${press}>${title}</button>${said}</span>`;
@@ -47,7 +48,7 @@ export function download(
 
 const title = html`<h2 id="explain-title"></h2>`;
 const tree = html`<div class="tree"></div>`;
-const close = html`<button type="button" class="quiet" aria-label="Close the explanation" onclick=${() => panel.close()}>×</button>`;
+const close = html`<button type="button" class="quiet" aria-label="Close explanation" onclick=${() => panel.close()}>×</button>`;
 const panel: HTMLDialogElement = html<HTMLDialogElement>`<dialog class="explain" aria-labelledby="explain-title"><header>${title}${close}</header>${tree}</dialog>`;
 let [path, name] = ["", ""];
 
@@ -84,7 +85,7 @@ function render(): void {
       html`<p class="aside">Path: <code>${path}</code></p>`
     );
   } catch {
-    title.textContent = "No longer part of this plan"; // the number was there before the inputs moved
+    title.textContent = "This value is no longer in the plan"; // the number was there before the inputs moved
     tree.replaceChildren();
   }
 }
@@ -99,14 +100,14 @@ function restsOn(found: Explanation, catalog: Catalog): HTMLElement | string {
   const cells = [...levels].flatMap(([term, level]) => (term.cell && level > OPEN_LEVELS ? term : []));
   const nearest = alike(cells).slice(0, NEAREST);
   if (!nearest.length) return "";
-  return html`<div><h3>Further down it rests on</h3><ul>${nearest.map(([cell]) => entry(cell, catalog, 1))}</ul></div>`;
+  return html`<div><h3>Underlying parameters</h3><ul>${nearest.map(([cell]) => entry(cell, catalog, 1))}</ul></div>`;
 }
 
 function entry(explanation: Explanation, catalog: Catalog, level: number, count = 1): HTMLElement {
   const {place, label, value, unit, terms, substituted, formula} = explanation;
   const [only] = /^[\d.]+$/.test(substituted ?? "") ? (terms ?? []) : [];
   if (only?.terms) return entry(only, catalog, level, count); // a sum of one says nothing, and folds its formula away
-  const where = place ? `${place}${count > 1 ? ` and ${count - 1} more like it` : ""}: ` : "";
+  const where = place ? `${place}${count > 1 ? ` and ${count - 1} more` : ""}: ` : "";
   const head = html`<span>${where}${label} <b>${formatQuantity(value, unit)}</b></span>`;
   if (!terms) return html`<li>${head} ${originOf(explanation, catalog)}</li>`;
   const list = html`<ul></ul>`;
@@ -127,18 +128,33 @@ function alike(terms: readonly Explanation[]): [Explanation, number][] {
   return same.map(([, all]) => [all[0] as Explanation, all.length]);
 }
 
+const kindNames: Readonly<Record<string, string>> = {
+  measured: "Measured",
+  published: "Published",
+  guide: "From an unofficial guide",
+  estimate: "Estimated"
+};
+
+/** Describes where a value comes from: a setting, or a source with its date, evidence and table cell. */
 function originOf({field, source = "", section, cell, ...facts}: Explanation, {sources}: Catalog): HTMLElement {
-  if (field) return html`<span class="origin">input: ${field}</span>`;
+  if (field) {
+    const key = fieldNamed(field);
+    return html`<span class="origin">Setting: ${key ? fields[key].label : field}</span>`;
+  }
+
+  const {kind, measuredRange, asOf, confidence, why} = facts;
   const row = sources.find(({id}) => id === source);
-  const {kind, measuredRange, asOf, confidence} = facts;
-  const known = [
-    kind,
+  const link = html`<a href=${`${siteRoot()}pages/measurements.html#${source}`}>${row?.title ?? source}</a>`;
+  const reason = why ? `. ${upperFirst(why).replace(/\.?$/, ".")}` : "";
+  const details = [
+    kind && (kindNames[kind] ?? kind),
     asOf ?? row?.date,
-    confidence && `confidence ${confidence}`,
-    measuredRange && `measured over ${measuredRange}`
-  ].filter(Boolean);
-  return html`<span class="origin"><a href=${`${siteRoot()}pages/measurements.html#${source}`}>${row?.title ?? source}</a>, ${section}${facts.why ? `. ${upperFirst(facts.why)}.` : ""}
-    <small>${known.join(", ")}; data/${cell?.file} ${cell?.row} ${cell?.column}</small></span>`;
+    confidence && `Confidence: ${confidence}`,
+    measuredRange && `Evidence: ${measuredRange}`,
+    cell && `data/${cell.file} (row ${cell.row}, column ${cell.column})`
+  ];
+  return html`<span class="origin">${link}${section && `, ${section}`}${reason}
+    <small>${details.filter(Boolean).join(" · ")}</small></span>`;
 }
 
 /** The way from this page to the first one, which holds below any path. */

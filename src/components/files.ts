@@ -76,16 +76,16 @@ function refuse(bytes: number, most: number): void {
 export async function copy(text: string, what: string): Promise<string> {
   try {
     await navigator.clipboard.writeText(text);
-    return `${what} is copied.`;
+    return `${what} copied.`;
   } catch {
-    return "The browser does not allow copying here: select it and copy it by hand."; // refused, or a page over plain http
+    return "Your browser blocked clipboard access. Select the text and copy it manually."; // refused, or a page over plain http
   }
 }
 
 export function copyable(code: string, name: string): HTMLElement {
   const said = html`<span role="status"></span>`;
   const press = async () => {
-    said.textContent = await copy(code, "It");
+    said.textContent = await copy(code, "Text");
   };
   return html`<div class="copyable"><pre tabindex="0" role="group" aria-label=${name}><code>${code}</code></pre>
     <span class="row"><button type="button" aria-label=${`Copy: ${name}`} onclick=${press}>Copy</button>${said}</span></div>`;

@@ -122,7 +122,7 @@ export function typedControl(key: FieldKey, set: Set) {
 const isCount = (field: Field) => field.type === "number" && field.whole && field.min >= 0;
 
 function sentence(field: Field, problem: string, nearest?: number): string {
-  return `${field.label} ${problem || expectation(field)}${nearest === undefined ? "" : `: ${nearest} is used`}.`;
+  return `${field.label} ${problem || expectation(field)}${nearest === undefined ? "" : `. Using ${nearest} instead`}.`;
 }
 
 /** A slider over decades for a field of numbers, which stops at round ones: 300, 320 and 340, not 307. */

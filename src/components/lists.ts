@@ -3,6 +3,7 @@ import {html} from "htl";
 import type {ListTables} from "../lib/lists/list.js";
 import type {ListKey} from "../lib/lists/lists.js";
 import {fields, type ScenarioInput} from "../lib/scenario/fields.js";
+import {upperFirst} from "../lib/text/format.js";
 import {messageOf} from "../lib/text/parse.js";
 import {fileButton, readBytes, TABLE_FILES} from "./files.js";
 import type {FieldInput} from "./inputs.js";
@@ -26,9 +27,11 @@ export function withListFile(
       ]);
       const read = await openList(key, async (form) => fileTable(await readBytes(chosen), form), await listTables());
       set(read.input);
-      said.replaceChildren(html`<p class="aside">${[`${chosen.name} is read`, ...read.notes].join("; ")}.</p>`);
+      said.replaceChildren(
+        html`<p class="aside">${[`Imported ${chosen.name}`, ...read.notes.map(upperFirst)].join(". ")}.</p>`
+      );
     } catch (error) {
-      said.replaceChildren(html`<p class="message">${chosen.name}: ${messageOf(error)}. Nothing has changed.</p>`);
+      said.replaceChildren(html`<p class="message">${chosen.name}: ${messageOf(error)}. No settings were changed.</p>`);
     }
   };
   const show: FieldInput["show"] = (scenario, given) => {

@@ -72,7 +72,7 @@ export function lastPlan(catalog: Catalog): HTMLElement | string {
   if (location.search || !last) return "";
   const opened = parseStoredLink(last, catalog);
   const {name, clusters} = completeScenario(opened.input, catalog);
-  return html`<button type="button" onclick=${() => page?.load(opened, "Your last plan.")}>Back to your last plan: ${name || formatCount(clusters, "clusters")}</button>`;
+  return html`<button type="button" onclick=${() => page?.load(opened, "Restored your last plan.")}>Restore your last plan: ${name || formatCount(clusters, "clusters")}</button>`;
 }
 
 export function changeButton(text: string, changes: Changes, said = ""): HTMLElement {
@@ -93,8 +93,8 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
   };
   const set = (changes: Changes) => replace({...value, ...changes});
 
-  const changed = html`<ul class="changes" aria-label="What is set"></ul>`;
-  const more = html`<button type="button" aria-expanded="false" onclick=${() => open(Boolean(drawer.hidden))}>More</button>`;
+  const changed = html`<ul class="changes" aria-label="Changed settings"></ul>`;
+  const more = html`<button type="button" aria-expanded="false" onclick=${() => open(Boolean(drawer.hidden))}>Settings</button>`;
   const said = html`<p class="toast" role="status"></p>`;
   const spoken = html`<p class="visually-hidden" role="status"></p>`;
   const opening = html`<div class="link-message" role="alert"></div>`;
@@ -109,20 +109,20 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
     return html`<fieldset><legend>${group}</legend>${keys.map((key) => input(inputOf(key)))}</fieldset>`;
   };
   const starts = [...presets, exampleOnAws()].map(({label, input: preset}) =>
-    button(label, () => replace(startedFrom(preset), `${label}.`))
+    button(label, () => replace(startedFrom(preset), `Applied preset: ${label}.`))
   );
   const drawer = html`<div class="drawer" hidden>
-    <div class="row">${undoButton()}${button("Save", saveFile)}${fileButton("Open a file", "Scenario file", openFile)}
-      ${button("Save to compare", () => say(keepScenario()))}${button("Reset", () => replace({}, "Everything is at its default."))}</div>
-    <fieldset class="row"><legend>Start from</legend>${starts}</fieldset>${changed}${fieldsets}</div>`;
+    <div class="row">${undoButton()}${button("Save to file", saveFile)}${fileButton("Open file", "Scenario file", openFile)}
+      ${button("Save for comparison", () => say(keepScenario()))}${button("Reset all", () => replace({}, "All settings were reset."))}</div>
+    <fieldset class="row"><legend>Presets</legend>${starts}</fieldset>${changed}${fieldsets}</div>`;
   const root = html<ScenarioElement>`<section class="scenario" aria-label="Scenario">${bar}${drawer}${opening}${link}${said}${spoken}</section>`;
 
   function inputOf(key: FieldKey): FieldInput {
     if (key === "regions") return regionsEditor((regions) => set({regions}));
-    if (key === "classes") return withListFile(key, "Open a list of clusters", classesEditor(set), set);
+    if (key === "classes") return withListFile(key, "Import cluster list", classesEditor(set), set);
     if (fields[key].group === "Growth") return growthInput(key, set);
     const plain = fieldInput(key, (next) => set({[key]: next}));
-    return key === "ownHosts" ? withListFile(key, "Open a list of hosts", plain, set) : plain;
+    return key === "ownHosts" ? withListFile(key, "Import host list", plain, set) : plain;
   }
 
   const [past, future]: [ScenarioInput[], ScenarioInput[]] = [[], []];
@@ -178,7 +178,7 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
     }
     const query = withPageParameters(formatLink(value, catalog), pageParametersOf(location.search));
     if (query !== location.search) history.replaceState(null, "", location.pathname + query + location.hash);
-    link.textContent = `${new Date().toLocaleDateString("en-GB", {dateStyle: "long"})}, ${location.href}`;
+    link.textContent = `${new Date().toLocaleDateString("en-US", {dateStyle: "long"})} · ${location.href}`;
     showChanges();
     goOn();
   }
@@ -205,17 +205,17 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
   }
 
   function undoButton(): HTMLElement {
-    return html`<button type="button" title="Undo (Ctrl Z)" onclick=${() => go(past, future)}>Undo</button>`;
+    return html`<button type="button" title="Undo (Ctrl+Z)" onclick=${() => go(past, future)}>Undo</button>`;
   }
 
   function showChanges(): void {
     const set = changedFields(value, catalog);
     const keys = Object.keys(set) as FieldKey[];
-    more.textContent = keys.length ? `More · ${keys.length}` : "More";
+    more.textContent = keys.length ? `Settings · ${keys.length}` : "Settings";
     changed.replaceChildren(
       ...keys.map((key) => {
         const {label} = fields[key];
-        const back = () => replace({...value, [key]: undefined}, `${label} is at its default.`);
+        const back = () => replace({...value, [key]: undefined}, `Reset to default: ${label}.`);
         return html`<li>${label}: <b>${shownValue(key, set)}</b> <button type="button" class="quiet" aria-label=${`Reset ${label}`} onclick=${back}>×</button></li>`;
       })
     );
@@ -240,7 +240,7 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
 
   async function shareLink(): Promise<void> {
     rest();
-    say(await copy(location.href, "The link"));
+    say(await copy(location.href, "Link"));
   }
 
   function saveFile(): void {
@@ -251,17 +251,17 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
 
   function keepScenario(): string {
     try {
-      return `Saved as ${saveScenario(value, catalog)}: the page Decide has it.`;
+      return `Saved as "${saveScenario(value, catalog)}". Compare it on the Decision memo page.`;
     } catch (error) {
-      return `Not saved: ${messageOf(error)}.`;
+      return `Could not save: ${messageOf(error)}.`;
     }
   }
 
   async function openFile(chosen: File): Promise<void> {
     try {
-      load({...parseScenarioFile(await readText(chosen), catalog), problems: []}, `${chosen.name} is open.`);
+      load({...parseScenarioFile(await readText(chosen), catalog), problems: []}, `Opened ${chosen.name}.`);
     } catch (error) {
-      say(`${chosen.name}: ${messageOf(error)}. Your inputs are as they were.`);
+      say(`${chosen.name}: ${messageOf(error)}. No settings were changed.`);
     }
   }
 
@@ -273,7 +273,7 @@ export function scenarioInput(catalog: Catalog): ScenarioElement {
   /** What could not be used of what was opened, and what else it may mean. */
   function report({problems, readings = []}: FromLink): void {
     const offers = readings.map(({input, note, take}) => {
-      const taken = () => load({input, problems}, "The plan has changed.");
+      const taken = () => load({input, problems}, "Plan updated.");
       return html`<p>${note}. ${button(take, taken)}</p>`;
     });
     opening.replaceChildren(...problems.map((problem) => html`<p>${problem}.</p>`), ...offers);
@@ -334,7 +334,7 @@ function exampleOnAws(): Pick<Preset, "label" | "input"> {
     priceRegion: name
   }));
   const by = addMonths(firstOfNextMonth(new Date().toISOString().slice(0, 10)), 24);
-  return {label: "An example on AWS", input: {clusters: 300, provider: "aws", priceBook: "auto", to: 600, by, regions}};
+  return {label: "AWS example", input: {clusters: 300, provider: "aws", priceBook: "auto", to: 600, by, regions}};
 }
 
 function button(text: string, act: () => void): HTMLElement {

@@ -7,7 +7,7 @@ import {editField} from "./scenario.js";
 
 const MOST = 8;
 
-const input = html<HTMLInputElement>`<input type="search" aria-label="Search with a question or a few words" placeholder="Why is etcd full? Which instance type?" oninput=${find}>`;
+const input = html<HTMLInputElement>`<input type="search" aria-label="Search by keyword or question" placeholder="Why is etcd full? Which instance type?" oninput=${find}>`;
 const list = html`<ul class="results"></ul>`;
 const dialog = html<HTMLDialogElement>`<dialog class="search-dialog" aria-label="Search">${input}${list}</dialog>`;
 let search: ((query: string) => readonly Entry[]) | undefined;
@@ -35,7 +35,7 @@ export async function openSearch(): Promise<void> {
 function find(): void {
   const found = search?.(input.value).slice(0, MOST).map(item) ?? [];
   const isAsked = search && input.value.trim();
-  list.replaceChildren(...(found.length || !isAsked ? found : [html`<li>Nothing has these words.</li>`]));
+  list.replaceChildren(...(found.length || !isAsked ? found : [html`<li>No results found.</li>`]));
 }
 
 function item({title, note, place, address, field}: Entry): HTMLElement {

@@ -9,36 +9,56 @@ export interface SitePage {
 
 /** Every page of the site, in the order of a meeting; tests, the bench and the weight check walk through it. */
 export const sitePages: readonly SitePage[] = [
-  {path: "", menu: "Plan", title: "Overview", question: "What does this fleet need, and when?"},
+  {path: "", menu: "Overview", title: "Overview", question: "What does this fleet need, and when?"},
   {
     path: "pages/growth",
-    menu: "Plan",
-    title: "Growth",
-    question: "When does it run out, and what do we order by when?"
+    menu: "Overview",
+    title: "Forecast",
+    question: "When will capacity run out, and when should you order more?"
   },
-  {path: "pages/cost", menu: "Cost", title: "Cost", question: "Where does the money go, and what would change it?"},
-  {path: "pages/bill", menu: "Cost", title: "Bill", question: "What exactly do we order?"},
-  {path: "pages/memo", menu: "Decide", title: "Decide", question: "What do we propose to decide?"},
-  {path: "pages/layouts", menu: "Decide", title: "Layouts", question: "One management cluster, or one in each region?"},
-  {path: "pages/limits", menu: "Limits", title: "Limits", question: "What breaks first, and what if something fails?"},
-  {path: "pages/workload", menu: "Limits", title: "One cluster", question: "What does one workload cluster need?"},
+  {path: "pages/cost", menu: "Cost", title: "Cost", question: "What does it cost, and what drives the cost?"},
+  {path: "pages/bill", menu: "Cost", title: "BOM", question: "What exactly do you need to order?"},
+  {path: "pages/memo", menu: "Decision memo", title: "Decision memo", question: "How do the options compare?"},
+  {
+    path: "pages/layouts",
+    menu: "Decision memo",
+    title: "Layouts",
+    question: "Do you need one management cluster or several?"
+  },
+  {
+    path: "pages/limits",
+    menu: "Limits",
+    title: "Limits",
+    question: "What is the bottleneck, and what happens in a failure?"
+  },
+  {
+    path: "pages/workload",
+    menu: "Limits",
+    title: "Workload cluster",
+    question: "What does a single workload cluster need?"
+  },
   {
     path: "pages/configuration",
-    menu: "Build",
-    title: "Configuration",
-    question: "Which files, flags and alerts do we apply?"
+    menu: "Deploy",
+    title: "Deploy",
+    question: "Which files, flags and alerts do you need to apply?"
   },
-  {path: "pages/targets", menu: "Build", title: "Disks", question: "How fast must disks and network be?"},
+  {
+    path: "pages/targets",
+    menu: "Deploy",
+    title: "Storage targets",
+    question: "How fast must the disks and network be?"
+  },
   {
     path: "pages/verification",
-    menu: "My cluster",
-    title: "My cluster",
-    question: "Is the management cluster that I run big enough, and what is wrong with it?"
+    menu: "Health check",
+    title: "Health check",
+    question: "Is your existing management cluster healthy and large enough?"
   },
   {
     path: "pages/measurements",
-    title: "Evidence",
-    question: "Does the model agree with what was measured, and where is each number from?"
+    title: "Sources",
+    question: "How accurate is the model, and where do its numbers come from?"
   }
 ];
 

@@ -89,7 +89,7 @@ new MutationObserver(() => {
   const button = document.createElement("button");
   button.append("Try again");
   button.addEventListener("click", again);
-  message.append("Tables of this page could not be loaded. What you set is in the address, and stays. ", button);
+  message.append("The data for this page could not be loaded. Your settings are preserved in the URL. ", button);
   document.getElementById("observablehq-main")?.prepend(message);
   addEventListener("online", again);
 }).observe(document.body, {childList: true, subtree: true});

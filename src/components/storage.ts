@@ -33,7 +33,9 @@ export const deleteBook = (name: string) => remember(`book.${name}`, undefined);
 /** @throws Error where the browser keeps nothing, or has no room */
 export function saveBook(name: string, text: string): void {
   if (!remember(`book.${name}`, text))
-    throw new Error("the browser cannot store it: allow this site to store data, or bring a smaller book");
+    throw new Error(
+      "browser storage is full or blocked. Allow this site to store data, or import a smaller price book"
+    );
 }
 
 const SCENARIOS_KEY = "saved";
@@ -49,7 +51,9 @@ export function saveScenarios(saved: SavedScenarios): void {
   const before = remembered(SCENARIOS_KEY);
   const isSafe = !parseSaved(before).problem || remember(ASIDE, before);
   if (!isSafe || !remember(SCENARIOS_KEY, formatSaved(saved)))
-    throw new Error("the browser cannot store it: allow this site to store data, or save it as a file");
+    throw new Error(
+      "browser storage is full or blocked. Allow this site to store data, or save the scenario as a file"
+    );
 }
 
 /**

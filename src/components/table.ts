@@ -112,7 +112,7 @@ export function firstFew(items: readonly HTMLElement[], few: number): HTMLElemen
     rest.remove();
     for (const item of later) item.hidden = false;
   };
-  const rest = html`<div class="show-all"><button type="button" onclick=${press}>Show all ${items.length}</button><small class="print-only">The first ${few} of ${items.length}</small></div>`;
+  const rest = html`<div class="show-all"><button type="button" onclick=${press}>Show all ${items.length}</button><small class="print-only">Showing the first ${few} of ${items.length}</small></div>`;
   for (const item of later) item.hidden = true;
   return rest;
 }
@@ -120,6 +120,6 @@ export function firstFew(items: readonly HTMLElement[], few: number): HTMLElemen
 const isEmpty = (cell: Cell): boolean => cell === undefined || cell === "" || cell === "–";
 
 function isNumber(cell: Cell): boolean {
-  if (typeof cell === "string") return /^[+−]?[\d.,]+( %)?$/.test(cell);
+  if (typeof cell === "string") return /^[+−]?\$?[\d.,]+%?$/.test(cell);
   return typeof cell === "number" || (cell instanceof HTMLElement && cell.matches(".number"));
 }
