@@ -1,12 +1,12 @@
-# Symptom, cause and fix. `look` names the queries that tell one cause from another, `check` what else does.
+# Symptoms with their causes and fixes. `look` lists the queries that distinguish the causes.
 
 - id: creation-slow
-  symptom: A cluster takes longer than 5 minutes to create
-  cause: The client of a manager waits for its own rate limit, or a queue for its concurrency; or the provider does.
+  symptom: Cluster creation takes longer than 5 minutes
+  cause: A controller is throttled by its client rate limit or its concurrency limit, or the provider is slow.
   fix: >-
-    Look for "client-side throttling" in the logs first, and raise QPS and burst where it stands; then the concurrency
-    of the queue that is full. From v1.13 on the defaults are 100 QPS and 50 or 100 at a time. Where both are idle, it
-    is the provider.
+    Search the logs for "client-side throttling". If it appears, raise QPS and burst. Then raise the concurrency for
+    any queue with a backlog. In v1.13 and later, the defaults are 100 QPS and a concurrency of 50 or 100. If there is
+    no throttling and no backlog, the provider is the bottleneck.
   look: queue-depth queue-wait reconcile-p99
   source: S000
   section: Quick Troubleshooting Guide
@@ -14,9 +14,9 @@
   correction: slow-creation-cause
 
 - id: throttling-log
-  symptom: "The log says: Waited for 4.87 s due to client-side throttling, not priority and fairness"
-  cause: The manager's own client limit, not the API server.
-  fix: --kube-api-qps and --kube-api-burst of that manager; on Cluster API before v1.5.0 it cannot be set.
+  symptom: The log shows "Waited for 4.87 s due to client-side throttling, not priority and fairness"
+  cause: The controller has reached its own client rate limit. The API server is not throttling it.
+  fix: Raise --kube-api-qps and --kube-api-burst on that controller. These flags require Cluster API v1.5.0 or later.
   look: reconcile-p99
   source: S003
   section: Concurrency and Rate Limits
@@ -24,11 +24,12 @@
   correction: kube-api-qps client-go-10-qps-is-workqueue
 
 - id: controllers-cpu
-  symptom: Controllers use much CPU
-  cause: Expensive work in each reconcile, or more reconciles than need be; never too little concurrency.
+  symptom: Controller CPU usage is high
+  cause: Reconciles are expensive or too frequent. Low concurrency is never the cause.
   fix: >-
-    More concurrency uses more CPU. Take a profile from the diagnostics port, look for an old version (KCP before
-    v1.4.3 makes private keys), for objects that never settle, and for a short sync period; then give it more CPU.
+    Higher concurrency only increases CPU usage. Capture a profile from the diagnostics port. Check for an old version
+    (KCP before v1.4.3 repeatedly generates private keys), objects that never converge and a short sync period. Then
+    give the controller more CPU.
   look: reconcile-rate reconcile-errors controller-cpu cpu-throttling
   source: S000
   section: Quick Troubleshooting Guide
@@ -36,9 +37,9 @@
   correction: cpu-not-cured-by-concurrency kcp-private-key-caching
 
 - id: etcd-slow
-  symptom: etcd is slow, WAL fsync p99 above 10 ms
-  cause: A slow disk, or one that others write to.
-  fix: NVMe of its own. Above 25 ms is the bound of the backend commit, not of the fsync.
+  symptom: etcd is slow (WAL fsync p99 above 10 ms)
+  cause: The disk is slow or shared with other workloads.
+  fix: Use a dedicated NVMe disk. The 25 ms threshold applies to backend commits, not to fsync.
   look: fsync-p99 etcd-request-p99
   source: S000
   section: Quick Troubleshooting Guide
@@ -46,11 +47,11 @@
   correction: fsync-alert-threshold
 
 - id: too-many-requests
-  symptom: The API server answers 429
-  cause: Priority and fairness turns requests away. It is the server that is full, not the client that is slow.
+  symptom: The API server returns HTTP 429
+  cause: The API server is saturated, so API Priority and Fairness rejects requests. This is not client-side throttling.
   fix: >-
-    A larger burst of the client makes it worse. List less, watch instead; give Cluster API's level more seats; run
-    more or larger API servers.
+    Do not raise the client burst, which makes the problem worse. Use watches instead of LIST requests, give the
+    Cluster API priority level more seats, or run more or larger API servers.
   look: api-throttled api-rate apf-seats
   source: S000
   section: Quick Troubleshooting Guide
@@ -58,23 +59,25 @@
   correction: 429-is-server-side apf-share-lowers
 
 - id: queue-grows
-  symptom: A work queue grows
-  cause: Fewer reconciles end than begin, for want of concurrency, of client calls, of CPU, or of an answer from a workload cluster.
+  symptom: A work queue keeps growing
+  cause: >-
+    Items arrive faster than they are reconciled. The bottleneck can be concurrency, the client rate limit, CPU or an
+    unresponsive workload cluster.
   fix: >-
-    Concurrency only where the client does not wait and CPU is left. After a restart every object is in the queue:
-    it drains within minutes.
+    Raise concurrency only if the client is not throttled and CPU is available. After a restart, every object is
+    queued, and the backlog clears within minutes.
   look: queue-depth queue-wait reconcile-p99 cpu-throttling
   source: S000
   section: Quick Troubleshooting Guide
   kind: guide
 
 - id: etcd-large
-  symptom: The etcd database is above 75 % of its quota
-  cause: Many or large objects, events, or free pages that only a defragmentation gives back.
+  symptom: The etcd database is above 75% of its quota
+  cause: The database holds many objects, large objects, Events or free pages that only defragmentation reclaims.
   fix: >-
-    Compaction already runs every five minutes and makes no file smaller. Defragment one member at a time, keep large
-    ConfigMaps out of ClusterResourceSets, give events an etcd of their own, raise the quota up to 8 GiB, then divide
-    the fleet.
+    Compaction already runs every 5 minutes and does not shrink the file. Defragment one member at a time, keep large
+    ConfigMaps out of ClusterResourceSets and move Events to a separate etcd cluster. Raise the quota to at most 8
+    GiB. If that is not enough, split the fleet.
   look: etcd-quota-share etcd-size objects
   source: S000
   section: Quick Troubleshooting Guide
@@ -82,12 +85,13 @@
   correction: auto-compaction-moot etcd-size-alert-fixed-bytes capx-csi-configmap etcd-servers-overrides
 
 - id: etcd-nospace
-  symptom: "etcd refuses writes: mvcc: database space exceeded"
-  cause: The quota is reached, and the alarm stands until somebody disarms it.
+  symptom: 'etcd rejects writes with "mvcc: database space exceeded"'
+  cause: The database has reached its quota. The alarm stays active until you disarm it.
   fix: >-
-    Run etcd/maintain.sh of the generated configuration. By hand, with --cacert, --cert and --key: etcdctl compact with
-    the revision of endpoint status, defrag on each member, then alarm disarm. If the alarm comes back, delete what
-    nobody needs, such as events, and begin again. Raise the quota only below 8 GiB, the most that etcd suggests.
+    Run etcd/maintain.sh from the generated configuration. To recover manually, use etcdctl with --cacert, --cert and
+    --key: compact to the revision shown by endpoint status, run defrag on each member, then run alarm disarm. If the
+    alarm returns, delete unneeded objects such as Events, and repeat. Raise the quota only if it is below 8 GiB,
+    etcd's suggested maximum.
   look: etcd-quota-share etcd-size
   source: etcd-maintenance
   section: Space quota
@@ -95,11 +99,13 @@
   correction: etcdctl-without-certificates
 
 - id: controller-oom
-  symptom: A controller is killed for memory
-  cause: Its cache holds every object it watches; ClusterResourceSets and long lists add to it.
+  symptom: A controller is OOMKilled
+  cause: >-
+    The controller caches every object that it watches. ClusterResourceSets and large LIST responses use additional
+    memory.
   fix: >-
-    Raise its limit. Shards by --namespace hold fewer objects each, --watch-filter saves nothing, and CAPX cannot be
-    divided.
+    Raise the memory limit. Sharding with --namespace reduces the number of objects per controller, but --watch-filter
+    does not save memory. CAPX cannot be sharded.
   look: oom-kills memory-share memory-trend
   source: S000
   section: Quick Troubleshooting Guide
@@ -107,9 +113,11 @@
   correction: watch-filter-saves-no-memory capx-cannot-be-sharded cluster-resource-set-memory
 
 - id: unknown-flag
-  symptom: A manager restarts at once, its log says unknown flag
-  cause: A flag that this version does not have; CABPK's --cluster-concurrency since v1.13.0, most flags the guides print for CAPX.
-  fix: Take it out. The corrections name what each version has.
+  symptom: A controller exits at startup with "unknown flag"
+  cause: >-
+    The installed version does not support the flag. Examples are --cluster-concurrency on CABPK v1.13.0 and later,
+    and most of the CAPX flags in the scaling guides.
+  fix: Remove the flag. The corrections to the guides list the flags that each version supports.
   look: ""
   source: S000
   section: Controller Tuning Fixes
@@ -117,9 +125,9 @@
   correction: cluster-concurrency-bootstrap capx-unknown-flag-exits capx-kube-api-flags
 
 - id: shard-idle
-  symptom: One of two shards does nothing
-  cause: Both stand in one namespace and want the same lease.
-  fix: A namespace of its own for each set of managers.
+  symptom: One of two shards is idle
+  cause: Both shards run in the same namespace and compete for the same lease.
+  fix: Run each set of controllers in a separate namespace.
   look: reconcile-p99-by-shard
   source: S000
   section: "Architecture Patterns for Scale, Pattern 1"
@@ -127,11 +135,13 @@
   correction: shard-recipe leader-elect-resource-name-never-existed
 
 - id: no-metrics
-  symptom: Queries on capi_* are empty, or those on controllers are
-  cause: Neither kube-state-metrics nor its configuration comes with Cluster API; the managers' port wants a token, and no Service leads to it.
+  symptom: Queries for capi_* or controller metrics return no data
+  cause: >-
+    Cluster API does not install kube-state-metrics or its configuration. The controllers' metrics port requires a
+    token and has no Service.
   fix: >-
-    Tell kube-state-metrics of Cluster API's objects and let it read them; give the managers a monitor with a token.
-    The configuration page makes all of it.
+    Configure kube-state-metrics for Cluster API resources, and grant it read access to them. Add a Prometheus monitor
+    that scrapes the controllers with a token. The Deploy page generates these files.
   look: clusters reconcile-rate
   source: S000
   section: Prometheus ServiceMonitors
@@ -139,9 +149,9 @@
   correction: phase-metric-names servicemonitor-without-service
 
 - id: resource-exhausted
-  symptom: CAPX logs RESOURCE_EXHAUSTED, or VMs take minutes
-  cause: Prism Central does no more at a time, or the cluster has no room.
-  fix: Fewer at a time with --max-concurrent-reconciles, a larger Prism Central, or several.
+  symptom: CAPX logs RESOURCE_EXHAUSTED, or VM creation takes minutes
+  cause: Prism Central has reached its concurrency limit, or the Nutanix cluster is out of capacity.
+  fix: Lower --max-concurrent-reconciles, use a larger Prism Central, or add Prism Central instances.
   look: reconcile-errors
   source: S001
   section: "Scale Testing Checklist, During Scale: CAPX/Nutanix Monitoring"
@@ -149,9 +159,11 @@
   correction: capx-concurrency-flags vm-create-times
 
 - id: no-addresses
-  symptom: Machines wait for an address
-  cause: Pools sized for the machines alone; upgrades and failed creations hold more.
-  fix: Three addresses for each machine; on AWS prefix delegation.
+  symptom: Machines are stuck waiting for an IP address
+  cause: >-
+    The address pools are sized only for the running machines. Upgrades and failed provisioning attempts use
+    additional addresses.
+  fix: Allocate three addresses per machine. On AWS, use prefix delegation.
   look: machines-by-phase
   source: S001
   section: "Scale Testing Checklist, Pre-Scale: Infrastructure Validation"
@@ -159,9 +171,11 @@
   correction: prefix-delegation-configmap
 
 - id: uneven-api-servers
-  symptom: One API server works, the others hardly do
-  cause: Clients keep their connection to whichever server they found first.
-  fix: --goaway-chance=0.001 behind a load balancer; S003 shows 3.6, 1.9 and 1.0 cores on three.
+  symptom: One API server is busy while the others are nearly idle
+  cause: Clients stay connected to the first API server that they reach.
+  fix: >-
+    If the API servers are behind a load balancer, set --goaway-chance=0.001. In Metal3's scaling experiments, the
+    load on three API servers was uneven: 3.6, 1.9 and 1.0 cores.
   look: api-rate
   source: S003
   section: Resource usage in the management cluster
@@ -169,9 +183,9 @@
   correction: goaway-chance
 
 - id: requeue-spam
-  symptom: Logs are full of requeues of deleted objects
-  cause: The Bare Metal Operator before v0.2.0.
-  fix: Upgrade it.
+  symptom: Logs are flooded with requeues of deleted objects
+  cause: This is a bug in Bare Metal Operator versions before v0.2.0.
+  fix: Upgrade Bare Metal Operator to v0.2.0 or later.
   look: reconcile-rate
   source: S002
   section: Issues encountered and lessons learned
