@@ -1,18 +1,21 @@
 #!/bin/sh
-# Tells Headroom how large a management cluster of Cluster API is and how full. It needs kubectl and nothing else, reads
-# and never writes, and takes half a minute. Its file has counts, sizes, versions and numeric flags: no name, no address,
-# no secret. It asks for one thing at a time, and for lists in pages.
-# shellcheck disable=SC2016 # the templates are kubectl's
+# Takes a snapshot of a Cluster API management cluster for Headroom. Taking a snapshot is read-only, requires only
+# kubectl and lasts about 30 seconds. The snapshot contains counts, sizes, versions and numeric flags, but no names,
+# addresses or secrets. The script sends one request at a time and paginates lists.
+# shellcheck disable=SC2016 # The $ variables in single quotes belong to kubectl templates.
 usage() {
   cat <<'END'
-sh headroom-cluster.sh [--context NAME] [--out FILE]   reads the cluster, and writes headroom-cluster.txt
-sh headroom-cluster.sh --print role [--user NAME]      the rights for that, for kubectl apply -f -
-sh headroom-cluster.sh --print cronjob [--image NAME]  has the cluster read itself each week, for kubectl apply -f -
-sh headroom-cluster.sh --fetch [--out FILE]            writes the weeks that the CronJob has kept to headroom-weeks.txt
+sh headroom-cluster.sh [--context NAME] [--out FILE]   Write a snapshot to headroom-cluster.txt
+sh headroom-cluster.sh --print role [--user NAME]      Print the required RBAC manifests, for kubectl apply -f -
+sh headroom-cluster.sh --print cronjob [--image NAME]  Print a weekly snapshot CronJob, for kubectl apply -f -
+sh headroom-cluster.sh --fetch [--out FILE]            Download the CronJob's snapshots to headroom-weeks.txt
 
-It has to get /metrics and the namespace kube-system, and to list nodes, deployments, kubeadmcontrolplanes, clusters,
-machines, machinedeployments, machinepools, pods in kube-system, and nodes and pods of metrics.k8s.io. What it may not
-read is named and left out.
+Required permissions:
+  get   /metrics and the kube-system namespace
+  list  nodes, deployments, kubeadmcontrolplanes, clusters, machines, machinedeployments, machinepools,
+        pods in kube-system, and nodes and pods in metrics.k8s.io
+
+The script reports any data that it cannot read and omits it from the snapshot.
 END
 }
 
@@ -30,7 +33,7 @@ while [ $# -gt 0 ]; do
       set -- "$flag" "$value" "$@"
       continue
       ;;
-    --context | --out | --print | --user | --image) [ -n "${2:-}" ] || fail "$1 needs a value; see --help" 2 ;;
+    --context | --out | --print | --user | --image) [ -n "${2:-}" ] || fail "$1 requires a value; see --help" 2 ;;
   esac
   case $1 in
     --context) context=$2 && shift ;;
@@ -48,7 +51,7 @@ while [ $# -gt 0 ]; do
   shift
 done
 
-# Who may read: the service account headroom, and the user of --user.
+# Prints a role binding for the headroom service account and, if --user is set, for that user.
 binding() {
   cat <<END
 ---
@@ -96,7 +99,8 @@ END
   binding Role kube-system
 }
 
-# All that it may change is its own ConfigMap. That has no data here, so that applying this again keeps the weeks.
+# Prints the CronJob, which can modify only the headroom-weeks ConfigMap. The manifest omits that ConfigMap's data, so
+# reapplying it preserves the stored snapshots.
 cronjob() {
   role
   cat <<END
@@ -149,13 +153,13 @@ END
 case $task in
   role) role && exit ;;
   cronjob)
-    grep -q '^cronjob()' "$0" 2>/dev/null || fail "The CronJob has this script in it: save it as a file, and run that."
+    grep -q '^cronjob()' "$0" 2>/dev/null || fail "The CronJob embeds this script, so save the script to a file and run it from there."
     cronjob && exit
     ;;
 esac
 context=${context:-$(kubectl config current-context 2>/dev/null)}
 
-# The same cluster to the end, whatever happens in another terminal.
+# Pins the context, so that switching contexts in another terminal does not affect this run.
 kubectl() {
   command kubectl ${context:+--context "$context"} "$@"
 }
@@ -164,7 +168,7 @@ list() {
   kubectl get "$@" --chunk-size 200
 }
 
-# A number by which the files of two clusters are told apart: the checksum of an id that is random.
+# Prints a checksum of the random kube-system UID, which distinguishes snapshots of different clusters.
 fingerprint() {
   uid=$(kubectl get namespace kube-system --output 'jsonpath={.metadata.uid}') &&
     printf %s "$uid" | cksum | awk '{print "fingerprint", $1}'
@@ -174,7 +178,7 @@ version() {
   kubectl get --raw /version | sed -n 's/.*"gitVersion": *"\(v[0-9.]*\).*/kubernetes \1/p'
 }
 
-# What else runs here, by the groups of well-known platforms.
+# Detects well-known platforms by their API groups.
 platforms() {
   kubectl get --raw /apis | tr ',' '\n' | awk -F'"' '/"name":/ && $4 ~ \
     /^(argoproj[.]io|kustomize[.]toolkit[.]fluxcd[.]io|management[.]cattle[.]io|cluster[.]open-cluster-management[.]io|kommander[.]mesosphere[.]io|cluster[.]spectrocloud[.]com)$/ {
@@ -188,13 +192,13 @@ nodes() {
     sort | uniq -c | awk '{print "nodes", $1, $2, $3, $4, $5}'
 }
 
-# What nodes and managers use, as metrics-server measures it.
+# Prints node and controller resource usage from metrics-server.
 use() {
   list nodes.metrics.k8s.io --output go-template='{{range .items}}node-use {{.usage.cpu}} {{.usage.memory}}{{"\n"}}{{end}}'
   list pods.metrics.k8s.io --all-namespaces --selector cluster.x-k8s.io/provider --output go-template='{{range .items}}{{$provider := index .metadata.labels "cluster.x-k8s.io/provider"}}{{range .containers}}manager-use {{$provider}} {{.usage.cpu}} {{.usage.memory}}{{"\n"}}{{end}}{{end}}'
 }
 
-# Cluster API's managers: version, copies and flags.
+# Prints the version, replica count and flags of each Cluster API controller.
 managers() {
   list deployments --all-namespaces --selector cluster.x-k8s.io/provider --output go-template='{{range .items}}{{$provider := index .metadata.labels "cluster.x-k8s.io/provider"}}{{$copies := .spec.replicas}}{{range .spec.template.spec.containers}}{{if .args}}{{$provider}} {{$copies}} {{.image}}{{range .args}} {{.}}{{end}}{{"\n"}}{{end}}{{end}}{{end}}' |
     awk '{
@@ -205,7 +209,7 @@ managers() {
     }'
 }
 
-# Members of an etcd that runs as pods. A managed control plane shows none.
+# Prints the numeric flags of each etcd pod. A managed control plane has no visible etcd pods.
 etcd() {
   list pods --namespace kube-system --selector component=etcd --output go-template='{{range .items}}{{range .spec.containers}}etcd{{range .command}} {{.}}{{end}}{{range .args}} {{.}}{{end}}{{"\n"}}{{end}}{{end}}' |
     awk '{line = "etcd"; for (i = 2; i <= NF; i++) if ($i ~ /^--[a-z-]+=[0-9]+$/) line = line " " $i; print line}'
@@ -216,13 +220,14 @@ control_planes() {
     sort | uniq -c | awk '{print "control-planes", $1, $2}'
 }
 
-# The size of each MachinePool, whose workers need not have Machines. An autoscaler may own the spec, so the status counts.
+# Prints MachinePool sizes, because pool workers might not have Machine objects. The size comes from the status, because
+# an autoscaler might manage the spec.
 pools() {
   list machinepools.cluster.x-k8s.io --all-namespaces --output go-template='{{range .items}}{{with .status}}{{or .replicas 0}}{{else}}0{{end}}{{"\n"}}{{end}}' |
     sort | uniq -c | awk '{print "pools", $1, $2}'
 }
 
-# Objects of Cluster API that the metrics do not count: the API server tells how many follow the first.
+# Counts Cluster API objects that the metrics omit, by requesting one object and reading remainingItemCount.
 count() {
   kubectl api-resources --categories=cluster-api --no-headers | awk '{print $(NF - 2), $1}' | while read -r version type; do
     case $counted in *"objects $type.${version%/*} "*) continue ;; esac
@@ -234,7 +239,7 @@ count() {
   done
 }
 
-# One reading of an API server's metrics: sums and counts, without the names of types that others defined.
+# Samples the metrics of one API server. Prints totals and counts, and omits the names of unrecognized custom resources.
 metrics() {
   kubectl get --raw /metrics | awk -v now="$(date +%s)" '
     function label(name) {
@@ -248,7 +253,7 @@ metrics() {
       return known(label("resource") (group == "" ? "" : "." group))
     }
     function tell(type, count) {
-      if (count + 0 < 0) print "unread", type # the API server says that it does not know
+      if (count + 0 < 0) print "unread", type # The API server reports -1 if the count is unknown.
       else if (count + 0 > 0 || type ~ /^[a-z]+[.]cluster[.]x-k8s[.]io$/) print "objects", type, count
     }
     /^apiserver_resource_objects[{]/ {newer = 1; tell(typed(), $NF)}
@@ -267,10 +272,29 @@ metrics() {
     }'
 }
 
-# Writes what a part says, or that it could not be read.
+# Runs a collector function and prints its output, or an "unread" line if there is no output.
 part() {
   text=$("$1" 2>/dev/null)
   if [ -n "$text" ]; then printf '%s\n' "$text"; else echo "unread $1"; fi
+}
+
+# Prints a readable name for the subject of an "unread" line, which is a collector function or a resource type.
+describe() {
+  case $1 in
+    fingerprint) echo "cluster fingerprint" ;;
+    version) echo "Kubernetes version" ;;
+    platforms) echo "installed platforms" ;;
+    nodes) echo "node sizes" ;;
+    use) echo "resource usage from metrics-server" ;;
+    managers) echo "controller Deployments" ;;
+    etcd) echo "etcd flags" ;;
+    control_planes) echo "KubeadmControlPlane replicas" ;;
+    pools) echo "MachinePool replicas" ;;
+    metrics) echo "API server metrics" ;;
+    count) echo "Cluster API object counts" ;;
+    other) echo "third-party custom resource counts" ;;
+    *) echo "object count for $1" ;;
+  esac
 }
 
 everything() {
@@ -286,7 +310,8 @@ everything() {
   if echo "$counted" | grep -q '^objects machinepools[.]cluster[.]x-k8s[.]io [1-9]'; then part pools; fi
   server=$(echo "$counted" | sed -n 's/^api-server \([^ ]*\) .*/\1/p')
   [ -n "$server" ] || return 0
-  # The same API server again, for what it does in a second: each has counters of its own, and several may answer.
+  # Sample the same API server again to calculate per-second rates. Each API server has its own counters, so retry if a
+  # different server responds.
   sleep 20
   for _ in 1 2 3 4 5 6; do
     metrics 2>/dev/null | grep "^api-server $server " && break
@@ -294,29 +319,31 @@ everything() {
   done
 }
 
-# Each week takes the place of the same week of the year before: 53 of them at most.
+# Stores the snapshot under its week number, replacing last year's snapshot for that week. At most 53 are retained.
 keep() {
   { printf 'data:\n  week-%s.txt: |\n' "$(date +%V)" && sed 's/^/    /' "$out"; } >"$out.yaml" &&
     kubectl patch configmap headroom-weeks --namespace headroom --type merge --patch-file "$out.yaml"
 }
 
-echo "Reading the cluster of the context ${context:-that kubectl finds}. Nothing is changed there$([ "$task" != keep ] || echo " but the ConfigMap headroom-weeks")."
-kubectl get --raw /version >/dev/null || fail "That cluster does not answer: nothing was written."
+echo "Reading the cluster (context: ${context:-kubectl default}). Nothing in the cluster is modified$([ "$task" != keep ] || echo " except the headroom-weeks ConfigMap")."
+kubectl get --raw /version >/dev/null || fail "The cluster did not respond. No file was written."
 if [ "$task" = fetch ]; then
   out=${out:-headroom-weeks.txt}
   found=$(kubectl get configmap headroom-weeks --namespace headroom --output go-template='{{range .data}}{{.}}{{end}}')
-  [ -n "$found" ] || fail "No weeks are kept there: nothing was written. The CronJob of --print cronjob keeps one each Monday."
+  [ -n "$found" ] || fail "The cluster has no weekly snapshots. No file was written. To take a snapshot every Monday, install the CronJob from --print cronjob."
   printf '%s\n' "$found" >"$out" || exit 1
 else
   out=${out:-headroom-cluster.txt}
   found=$(everything)
   printf '%s\n' "$found" | grep -q '^objects clusters[.]cluster[.]x-k8s[.]io ' ||
-    fail "No clusters of Cluster API were found: nothing was written. Is it the management cluster, and do you have the rights that --print role names?"
+    fail "No Cluster API clusters were found. No file was written. Check that the context points to the management cluster and that you have the permissions listed by --print role."
   printf '%s\nend %d\n' "$found" "$(printf '%s\n' "$found" | grep -c .)" >"$out" || exit 1
-  sed -n 's/^unread /Could not be read, and is left out: /p' "$out"
+  sed -n 's/^unread //p' "$out" | while read -r name; do
+    echo "Skipped (could not be read): $(describe "$name")"
+  done
 fi
 if [ "$task" = keep ]; then
   keep
 else
-  echo "Wrote $out. Drop it on Headroom's page My cluster, or run: headroom verify --cluster $out"
+  echo "Wrote $out. Drop it on Headroom's Health check page, or run: headroom verify --cluster $out"
 fi

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Writes of each object of Cluster API its version, kind, uid and bytes, and 1 for a machine of a control plane.
-# It reads only, 500 objects at a time.
+# Lists every Cluster API object in headroom-objects.txt. Each line has the API version, kind, UID, size in bytes and a
+# control plane flag (1 for a control plane machine). The script is read-only and requests 500 objects at a time.
 kubectl api-resources --categories=cluster-api --no-headers | LC_ALL=C awk '{
   version = $(NF - 2); kind = $NF; next_page = ""
   begins = "{\"apiVersion\":\"" version "\",\"kind\":\"" kind "\",\"metadata\":{"

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Asks the Prometheus of one management cluster what Headroom holds against its plan for FLEET.
+# Collects Prometheus metrics from one management cluster, to compare with Headroom's plan for FLEET.
 # Usage: bash headroom-promql.sh http://127.0.0.1:9090 [headroom-answers.json]
-# PROMETHEUS_TOKEN is sent as a bearer token where it is set. It reads only, and needs curl.
+# The script is read-only and requires curl. If PROMETHEUS_TOKEN is set, it is sent as a bearer token.
 set -euo pipefail
 
-prometheus="${1:?the address of Prometheus, such as http://127.0.0.1:9090}"
+prometheus="${1:?specify the Prometheus URL, such as http://127.0.0.1:9090}"
 answers="${2:-headroom-answers.json}"
 separator="{"
 
@@ -13,7 +13,7 @@ ask() {
   answer="$(request "$2" || true)"
   case "$answer" in
     "{"*) ;;
-    *) answer='{"status":"error","errorType":"curl","error":"Prometheus did not answer"}' ;;
+    *) answer='{"status":"error","errorType":"curl","error":"Prometheus did not respond"}' ;;
   esac
   printf '%s\n"%s":%s' "$separator" "$1" "$answer" >>"$answers"
   separator=","
@@ -28,4 +28,4 @@ request() {
 : >"$answers"
 QUERIES
 printf '\n}\n' >>"$answers"
-echo "The answers are in $answers."
+echo "Wrote the query results to $answers."
