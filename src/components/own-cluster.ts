@@ -37,9 +37,9 @@ export function ownCluster(tables: VerifyTables, catalog: Catalog) {
   let files: readonly TextFile[] = JSON.parse(remembered(KEPT, "sessionStorage") || "[]");
   const input = html<HTMLInputElement>`<input type="file" multiple id="own-files">`;
   const said = html`<p role="status"></p>`;
-  const forget = html<HTMLButtonElement>`<button type="button" onclick=${() => put([])}>Forget the files</button>`;
+  const forget = html<HTMLButtonElement>`<button type="button" onclick=${() => put([])}>Clear files</button>`;
   const again = html<HTMLButtonElement>`<button type="button" onclick=${() => planFor()}>Plan for this cluster</button>`;
-  const root = html`<div class="drop"><label for="own-files">Drop the files or their folder here, or choose them</label> ${input} ${again} ${forget}${said}</div>`;
+  const root = html`<div class="drop"><label for="own-files">Drop files or a directory here, or choose files</label> ${input} ${again} ${forget}${said}</div>`;
   const whole = Object.assign(root, {value: readMeasurements(files, tables), read});
 
   function put(next: readonly TextFile[]): void {
@@ -61,14 +61,14 @@ export function ownCluster(tables: VerifyTables, catalog: Catalog) {
     if (clusters)
       change(
         {...(own && ofCluster), ...found, ...(paced && {...paced, to: undefined, growthPercent: undefined})},
-        `This is your cluster: ${size.join(", ")}.`
+        `The plan now matches your fleet: ${size.join(", ")}.`
       );
   }
 
   function say(): void {
     const {problems, own, answers} = whole.value;
-    const unread = own?.unread.length ? `Could not be read there: ${formatList(own.unread)}.` : "";
-    const names = files.length ? `Read: ${listed([...new Set(files.map(({name}) => name))])}.` : "";
+    const unread = own?.unread.length ? `Missing from the snapshot: ${formatList(own.unread)}.` : "";
+    const names = files.length ? `Loaded: ${listed([...new Set(files.map(({name}) => name))])}.` : "";
     said.textContent = [...problems.map((problem) => `${problem}.`), names, unread].filter(Boolean).join(" ");
     forget.hidden = !files.length;
     again.hidden = !own && !answers;
@@ -84,7 +84,7 @@ export function ownCluster(tables: VerifyTables, catalog: Catalog) {
       const isFirst = !files.length && added.some((file) => kindOf(file) === "looks");
       if (added.length) put([...(isFirst ? openPlan(catalog) : []), ...kept, ...added]);
     } catch (error) {
-      said.textContent = `${messageOf(error)}. What was read before still counts.`;
+      said.textContent = `${messageOf(error)}. Previously loaded files are still in use.`;
     }
     input.value = "";
   }
@@ -125,5 +125,5 @@ const takenOf = ({text}: TextFile) => /^taken (\d+)/m.exec(text)?.[1];
 function openPlan(catalog: Catalog): TextFile[] {
   const {input} = parseLink(location.search, catalog);
   const isPlan = Object.keys(input).some((key) => key !== "basis") && !input.ownNodes && !input.measured;
-  return isPlan ? [{name: "the plan that was open", text: formatScenarioFile(input)}] : [];
+  return isPlan ? [{name: "the open plan", text: formatScenarioFile(input)}] : [];
 }

@@ -1,4 +1,4 @@
-import {type Review, trendCells} from "../operations/review.js";
+import {formatReason, type Review, trendCells} from "../operations/review.js";
 import {escapeMarkdown, paragraphs, textTable} from "../text/format.js";
 import {roomText} from "./growth.js";
 
@@ -16,7 +16,7 @@ export function reviewText(review: Review, format: "text" | "markdown"): string 
     lines.length ? [isText ? `${title}:` : `**${title}**\n`, ...lines].join("\n") : "";
   const numbered = steps.slice(0, isText ? undefined : FIRST_STEPS).map(({when, problem, why, command}, index) => {
     const commands = isText && command ? `\n${command}`.replaceAll("\n", "\n   ") : "";
-    return `${index + 1}. ${words(`${when}: ${problem}${why && ` (${why})`}`)}${commands}`;
+    return `${index + 1}. ${words(`${when}: ${problem}.${why && ` ${formatReason(why)}`}`)}${commands}`;
   });
   const cells = pace.trends.map(trendCells);
   const trends = isText && cells[0] ? [textTable([Object.keys(cells[0]), ...cells.map(Object.values)])] : [];
@@ -24,11 +24,11 @@ export function reviewText(review: Review, format: "text" | "markdown"): string 
     section(since, list(changes)),
     words(`${heading} ${lead}`.trim()),
     room.length ? code(roomText({rows: room})) : "",
-    section("To change, in this order", numbered),
-    section(`How fast it grew${trends.length ? ` in ${pace.span}, with P10 to P90` : ""}`, [
+    section("Recommended actions, in order", numbered),
+    section(`Growth rate${trends.length ? ` over the last ${pace.span} (P10 to P90 in parentheses)` : ""}`, [
       ...trends,
       ...list(pace.notes)
     ]),
-    section("Where it differs from its plan", list(differences))
+    section("Differences from the original plan", list(differences))
   );
 }

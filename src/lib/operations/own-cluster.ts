@@ -10,6 +10,7 @@ import type {ConfigContext} from "../config/context.js";
 import {type TunedManager, tunedManagers} from "../config/controllers/settings.js";
 import {defaultOf} from "../config/flags.js";
 import {supportOf, versionsFor} from "../config/versions.js";
+import {dayText} from "../growth/dates.js";
 import type {RoomRow} from "../growth/room.js";
 import {rowById} from "../model/rows.js";
 import {say} from "../model/say.js";
@@ -67,7 +68,7 @@ function etcdMends(own: OwnCluster, {targets}: Plan, tables: ConfigTables & Veri
 
 const nodeMend = ({needed, what, why}: ReturnType<typeof nodeChanges>[number]): Mend => ({
   kind: "nodes",
-  problem: `${what}, ${why}`,
+  problem: `${what} ${why}`,
   setting: needed.role,
   value: `${needed.nodes} × ${needed.vcpu} vCPU, ${needed.memoryGiB} GiB`,
   command: ""
@@ -201,7 +202,8 @@ function versionMends(own: OwnCluster, context: ConfigContext, texts: Tables, to
   const capi = minorOf(versions.capi);
   const supported = tables.capiSupport.filter(({ended}) => ended === null || ended > today);
   if (supported.some((row) => row.capi === capi)) return flagsAt(own.managers, context);
-  const {ended} = supportOf(tables, capi);
+  const endOfLife = supportOf(tables, capi).ended;
+  const ended = endOfLife && dayText(endOfLife);
   const isOwn = withoutClusterApi.includes(own.platform);
   const path = isOwn && own.kubernetes ? upgradesFrom(capi, own.kubernetes, context) : [];
   const next = path.at(-1);

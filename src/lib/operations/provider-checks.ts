@@ -52,7 +52,7 @@ function limitCheck(row: ProviderLimitRow, plan: Plan, judge: Judge): ProviderCh
   const {id, limit, against, unit, advice} = row;
   const {ipAddresses} = plan.scenario;
   const given = against === "addresses" ? (typeof ipAddresses === "number" ? ipAddresses : null) : row.value;
-  const capacity = given === null ? "not given" : formatQuantity(given, unit);
+  const capacity = given === null ? "not specified" : formatQuantity(given, unit);
   return {id, limit, capacity, advice, ...judge(countPath(row, plan), given && given * unitsOf(row))};
 }
 

@@ -11,7 +11,7 @@ import {say} from "../model/say.js";
 import type {Plan} from "../plan/plan.js";
 import type {Limit} from "../sizing/limits.js";
 import {ownNodesOf} from "../sizing/own-nodes.js";
-import {formatShort} from "../text/format.js";
+import {formatShort, upperFirst} from "../text/format.js";
 import type {OwnCluster} from "../verify/cluster.js";
 import type {VerifyTables} from "../verify/tables.js";
 import {changesSince} from "./changes.js";
@@ -148,14 +148,20 @@ function atOwnPace(rows: readonly RoomRow[], faster: readonly Faster[]): RoomRow
   return faster.length ? sort(paced, ({runsOut}) => runsOut ?? undefined) : paced;
 }
 
+/** Returns the reason for a step as a full sentence. The name etcd stays lowercase. */
+export function formatReason(why: string): string {
+  const sentence = why.startsWith("etcd") ? why : upperFirst(why);
+  return sentence.endsWith(".") ? sentence : `${sentence}.`;
+}
+
 export function trendCells({label, unit, now, perMonth, inYear}: Trend) {
   const range = ({low, likely, high}: Trend["inYear"], write = formatShort) =>
     `${write(likely)} (${write(low)} to ${write(high)})`;
   return {
-    Figure: unit ? `${label} (${unit})` : label,
-    Now: formatShort(now),
-    "More each month": range(perMonth),
-    "In a year": range(inYear, (value) => formatShort(unit ? value : Math.round(value)))
+    Metric: unit ? `${label} (${unit})` : label,
+    Current: formatShort(now),
+    "Growth per month": range(perMonth),
+    "In 12 months": range(inYear, (value) => formatShort(unit ? value : Math.round(value)))
   };
 }
 

@@ -18,7 +18,7 @@ export type OwnManager = OwnCluster["managers"][number];
 /** What headroom-cluster.sh told of a management cluster at one time: a look at it. */
 export type OwnCluster = ReturnType<typeof readCluster>;
 
-const again = "run headroom-cluster.sh again";
+const again = "Run headroom-cluster.sh again";
 export const GIB = 2 ** 30;
 const LAST_SECOND = Date.UTC(2200, 0) / 1000;
 
@@ -39,11 +39,12 @@ export function readCluster(text: string) {
     .split(/\s*\n\s*/);
   if (lines[0] !== "headroom-cluster 1")
     throw new Error(
-      `is no file of headroom-cluster.sh: it begins with ${JSON.stringify((lines[0] ?? "").slice(0, 40))}`
+      `not a snapshot from headroom-cluster.sh: expected "headroom-cluster 1" on line 1, got ${JSON.stringify((lines[0] ?? "").slice(0, 40))}`
     );
   const [, told] = /^end (\d+)$/.exec(lines.at(-1) ?? "") ?? [];
-  if (told === undefined) throw new Error(`ends early, after ${lines.length} lines: ${again}`);
-  if (Number(told) !== lines.length - 1) throw new Error(`has ${lines.length - 1} lines of ${told}: ${again}`);
+  if (told === undefined) throw new Error(`the snapshot is truncated after line ${lines.length}. ${again}`);
+  if (Number(told) !== lines.length - 1)
+    throw new Error(`the snapshot should have ${told} lines, but has ${lines.length - 1}. ${again}`);
   const rows = lines.slice(1, -1).map((line) => line.split(/\s+/));
   rows.forEach(check);
   const of = (name: string) => rows.flatMap(([first, ...rest]) => (first === name ? [rest] : []));
@@ -51,8 +52,8 @@ export function readCluster(text: string) {
   if (!objects.has("clusters.cluster.x-k8s.io"))
     throw new Error(
       objects.size
-        ? "is of a cluster without Cluster API: run headroom-cluster.sh on the management cluster"
-        : "has no counts of objects: run headroom-cluster.sh as a user who may read the metrics or the objects of Cluster API"
+        ? "the snapshot is from a cluster without Cluster API. Run headroom-cluster.sh against the management cluster"
+        : "the snapshot has no object counts. Run headroom-cluster.sh as a user who can read API server metrics or Cluster API objects"
     );
   const etcd = least(of("etcd").map(flagsIn), (flags) => quotaOf({etcd: flags}));
   const seconds = Number(of("taken")[0]?.[0] ?? of("api-server")[0]?.[1]);
@@ -77,20 +78,42 @@ export function readCluster(text: string) {
     /** Flags of the member of etcd with the smallest quota; undefined where the control plane is managed and shows none. */
     etcd,
     platform: platformOf(of("group").flat()),
-    /** Parts that the user who ran the script may not read, and types that the API server could not count. */
-    unread: [...new Set([...of("unread").flat(), ...unknown])],
+    /** Display names of the data that the script could not read, and of the types that the API server could not count. */
+    unread: [...new Set([...of("unread").flat(), ...unknown])].map(describeUnread),
     /** What it says to the queries that a plan is held against. */
     answers: answersOf(objects, of, quotaOf({etcd}))
   };
 }
 
+/** Display names of the parts that a snapshot can list as `unread`. headroom-cluster.sh prints the same names. */
+const unreadNames: ReadonlyMap<string, string> = new Map([
+  ["fingerprint", "cluster fingerprint"],
+  ["version", "Kubernetes version"],
+  ["platforms", "installed platforms"],
+  ["nodes", "node sizes"],
+  ["use", "resource usage from metrics-server"],
+  ["managers", "controller Deployments"],
+  ["etcd", "etcd flags"],
+  ["control_planes", "KubeadmControlPlane replicas"],
+  ["pools", "MachinePool replicas"],
+  ["metrics", "API server metrics"],
+  ["count", "Cluster API object counts"],
+  ["other", "third-party custom resource counts"]
+]);
+
+/** Returns the display name of an `unread` entry, which is either a part of the script or a resource type. */
+function describeUnread(part: string): string {
+  return unreadNames.get(part) ?? `object count for ${part}`;
+}
+
 function check([name = "", ...values]: readonly string[], index: number): void {
   const [shape, line] = [shapes.get(name), `line ${index + 2}`];
-  if (shape === undefined) throw new Error(`${line} begins with ${JSON.stringify(name.slice(0, 40))}: ${again}`);
-  if (values.length < shape.length) throw new Error(`${line}, ${name}, ends early: ${again}`);
+  if (shape === undefined)
+    throw new Error(`${line} starts with the unknown keyword ${JSON.stringify(name.slice(0, 40))}. ${again}`);
+  if (values.length < shape.length) throw new Error(`${line} (${name}) has too few values. ${again}`);
   const wrong = values.find((value, place) => shape[place] === "#" && !QUANTITY.test(value));
   if (wrong !== undefined)
-    throw new Error(`${line}, ${name}, must have a number in place of ${JSON.stringify(wrong.slice(0, 40))}`);
+    throw new Error(`${line} (${name}) has ${JSON.stringify(wrong.slice(0, 40))} instead of a number. ${again}`);
 }
 
 /** A number as Kubernetes and Prometheus write it: 8, 7910m, 32780988Ki, 1.7e+09; -1 where an API server could not count. */

@@ -27,8 +27,8 @@ export function measuredAgainst(plan: Plan, answers: readonly Answers[], against
   const {catalog, queries, managementCluster: named} = against;
   const ids = plan.demand.managementClusters.map(({id}) => id);
   const demand = named === undefined ? largestManaged(plan) : plan.demand.managementClusters[ids.indexOf(named)];
-  const known = `${ids.slice(0, 5).join(", ")}${ids.length > 5 ? " and so on" : ""}`;
-  if (!demand) throw new Error(`management cluster ${JSON.stringify(named)} is not in the plan, which has ${known}`);
+  const known = `${ids.slice(0, 5).join(", ")}${ids.length > 5 ? " and others" : ""}`;
+  if (!demand) throw new Error(`management cluster ${JSON.stringify(named)} is not in the plan. The plan has ${known}`);
   const counted = list && answersOfList(list);
   const uncounted = answers.map((each) => new Map([...each].filter(([id]) => !counted?.has(id))));
   const values = measuredValues(queries, counted ? [...uncounted, counted] : answers);
@@ -79,7 +79,7 @@ function comparedReconcilers(values: readonly MeasuredValue[], demand: Demand): 
   const each = values.find(({query}) => query.id === "reconciles")?.each ?? [];
   return demand.reconcilers.flatMap(({id, flag, perSecond}) => {
     const found = each.find(({name}) => name === (id === "clustertopology" ? "topology/cluster" : id));
-    const row = {id, label: `Reconciles of ${found?.name}`, unit: "reconciles/s", why: flag};
+    const row = {id, label: `Reconcile rate (${found?.name})`, unit: "reconciles/s", why: flag};
     const path = `demand.managementClusters.${demand.id}.reconcilers.${id}.perSecond`;
     return found ? compared(row, {...found, problem: ""}, perSecond, path) : [];
   });

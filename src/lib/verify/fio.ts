@@ -39,7 +39,7 @@ export type FioResult = ReturnType<typeof readFio>[number];
 type Part = Readonly<Record<string, unknown>>;
 /** A share of writes without flush that is no more than the last one of each job. */
 const FLUSHED = 0.9;
-const asJson = "run fio with --output-format=json";
+const asJson = "Run fio with --output-format=json";
 
 /**
  * Reads the JSON of fio: a result for each node, be they one after the other or by `fio --client`. Of a run that reports
@@ -51,8 +51,8 @@ const asJson = "run fio with --output-format=json";
 export function readFio(text: string, file = "") {
   const documents = readDocuments(text, {instead: asJson, key: "jobs"});
   const results = documents.flatMap(resultsIn).filter(({jobs}, index, all) => !isContinued(jobs, all[index + 1]?.jobs));
-  const foreign = isObject(documents.at(-1)) ? `jobs is missing; ${asJson}` : "it is a list";
-  if (!results.length) throw new Error(`is not a result of fio: ${foreign}`);
+  const foreign = isObject(documents.at(-1)) ? 'the "jobs" field is missing' : "expected a JSON object, got an array";
+  if (!results.length) throw new Error(`not a fio result: ${foreign}. ${asJson}`);
   return results.map((result, index) => {
     const own = results.length > 1 ? result.host || `result ${index + 1}` : "";
     const name = [file, own].filter(Boolean).join(", ");
@@ -99,18 +99,17 @@ function progressOf(job: unknown) {
 }
 
 function readNode({jobs, version, global}: ReturnType<typeof resultsIn>[number]) {
-  if (/^fio-(?:[0-2]\.|3\.0\b)/.test(version))
-    throw new Error(`is of ${version}: the oldest that can be read is fio-3.1`);
+  if (/^fio-(?:[0-2]\.|3\.0\b)/.test(version)) throw new Error(`${version} is not supported. Use fio-3.1 or later`);
   const read = jobs.map((job, index) => readJob(job, index, global));
   const wal = read.flatMap((job) => job.wal ?? []);
   const leftOut = read.flatMap(({problem}) => problem ?? []);
-  if (!wal.length) throw new Error(leftOut[0] ?? "has no job that writes as etcd does, with --rw=write --fdatasync=1");
+  if (!wal.length) throw new Error(leftOut[0] ?? "no job simulates etcd writes. Run fio with --rw=write --fdatasync=1");
   const [concurrent, ...slower] = read.flatMap((job) => job.concurrent ?? []).sort((a, b) => b.iops - a.iops);
   return {
     version,
     wal,
     ...(concurrent && {concurrent}),
-    leftOut: [...leftOut, ...slower.map(({name}) => `job ${name} does fewer IOPS than ${concurrent?.name}`)]
+    leftOut: [...leftOut, ...slower.map(({name}) => `job ${name} has lower IOPS than job ${concurrent?.name}`)]
   };
 }
 
@@ -127,11 +126,11 @@ function readJob(job: unknown, index: number, global: unknown) {
   const figures = figuresOf(partIn(job.write), name);
   const flushes = flushesOf(job, options);
   if (!flushes && !isObject(job.sync) && options.fdatasync !== undefined)
-    return {problem: `job ${name} has no latencies of its flushes: fio writes them from 3.4 on`};
+    return {problem: `job ${name} has no flush latencies. Use fio 3.4 or later`};
   if (!flushes && (options.direct ?? "0") !== "0") return {concurrent: figures}; // else its IOPS are those of memory
-  if (!flushes) return {problem: `job ${name} writes to memory and never flushes: it needs --fdatasync=1`};
+  if (!flushes) return {problem: `job ${name} writes to the page cache and never flushes. Add --fdatasync=1`};
   if (flushes.count !== undefined && flushes.count < FLUSHED * figures.writes)
-    return {problem: `job ${name} flushes ${flushes.count} times for ${figures.writes} writes: it needs --fdatasync=1`};
+    return {problem: `job ${name} has only ${flushes.count} flushes for ${figures.writes} writes. Use --fdatasync=1`};
   const writers = writersOf(options); // etcd is one writer: of several that are reported as one, the IOPS are shared out
   const percentiles = percentilesOf(flushes.latencies, name);
   return {wal: {...figures, iops: figures.iops / writers, percentiles, evidence: flushes.evidence, writers}};
@@ -152,22 +151,23 @@ function writersOf({numjobs, group_reporting: grouped}: Part): number {
 
 function wrongJob(job: Part): string | undefined {
   const error = numberOf(job.error);
-  if (error) return `ended with error ${job.error ?? "unknown"}`;
-  if (operations(job.read)) return "reads: etcd only writes, with --rw=write --fdatasync=1";
-  if (operations(job.trim)) return "trims: etcd only writes, with --rw=write --fdatasync=1";
-  return operations(job.write) ? undefined : "wrote nothing";
+  if (error) return `failed with error ${job.error ?? "unknown"}`;
+  if (operations(job.read)) return "includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1";
+  if (operations(job.trim)) return "includes trims, but the etcd test must only write. Use --rw=write --fdatasync=1";
+  return operations(job.write) ? undefined : "wrote no data";
 }
 
 const operations = (part: unknown) => numberOf(partIn(part).total_ios);
 
 function percentilesOf({percentile}: Part, name: string) {
   if (!isObject(percentile))
-    throw new Error(`job ${name}: sync.lat_ns.percentile is missing: percentiles must not be switched off`);
+    throw new Error(`job ${name}: sync.lat_ns.percentile is missing. Run fio with percentiles enabled`);
   const read = Object.entries(percentile).map(([percent, ns]) => ({percent: Number(percent), ms: numberOf(ns) / 1e6}));
   const wrong = read.find(({percent, ms}) => !(percent >= 0 && percent <= 100 && ms >= 0 && Number.isFinite(ms)));
   const got = JSON.stringify(percentile).slice(0, 60);
-  if (wrong) throw new Error(`job ${name}: the percentiles of sync must be numbers of ns, got ${got}`);
-  if (!read.some(({percent}) => percent === 99)) throw new Error(`job ${name}: p99 of sync is missing`);
+  if (wrong) throw new Error(`job ${name}: sync percentiles must be numbers in nanoseconds, got ${got}`);
+  if (!read.some(({percent}) => percent === 99))
+    throw new Error(`job ${name}: the sync p99 is missing. Include 99 in --percentile_list`);
   return read.sort((a, b) => a.percent - b.percent);
 }
 
@@ -179,7 +179,7 @@ function figure(write: Part, key: string, name: string): number {
   const value = numberOf(write[key]);
   if (Number.isFinite(value) && value >= 0) return value;
   throw new Error(
-    `job ${name}: write.${key} must be a number of at least 0, got ${JSON.stringify(write[key]) ?? "nothing"}`
+    `job ${name}: write.${key} must be a non-negative number, got ${JSON.stringify(write[key]) ?? "nothing"}`
   );
 }
 
@@ -227,7 +227,7 @@ export function checkFio(results: readonly FioResult[], {targets}: Plan, texts: 
   const flushes = [99, ...shown].flatMap((percent) => {
     const {ms} = slowest?.percentiles.find((one) => one.percent === percent) ?? {};
     const why = percent === 99 ? worstWords(jobs.length, slowest?.name) : percent > 99 ? say(texts, "fio/tail") : "";
-    const row = {id: `fsync-p${percent}`, label: `fdatasync, p${percent}`, unit: "ms", atLeast: false};
+    const row = {id: `fsync-p${percent}`, label: `fdatasync p${percent}`, unit: "ms", atLeast: false};
     return ms === undefined ? [] : held("fsync-p99", ms, why, {...row, decides: percent === 99});
   });
   const parallel = results.flatMap(({name, concurrent}) => (concurrent ? {name, iops: concurrent.iops} : []));

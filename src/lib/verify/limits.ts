@@ -72,8 +72,8 @@ function quotaThere(values: readonly MeasuredValue[], {scenario, targets}: Plan,
 }
 
 function ofQuota({demand, row}: LimitUse, {quota, by}: ReturnType<typeof quotaThere>, context: Context): LimitUse {
-  const alarm = figure("Alarm level of the quota", "MB", percentOfGib, context.rule("quota-alarm"), quota);
-  return limitUseOf(row.id, demand, alarm, "MB", context, {said: {by, sentence: `${row.sentence}, ${by}`}});
+  const alarm = figure("Quota alert threshold", "MB", percentOfGib, context.rule("quota-alarm"), quota);
+  return limitUseOf(row.id, demand, alarm, "MB", context, {said: {by, sentence: `${row.sentence} (${by})`}});
 }
 
 function withMeasured(demand: Demand, values: readonly MeasuredValue[]): Demand {
@@ -161,7 +161,7 @@ type NamedValue = {readonly name: string; readonly value: number};
 export function measuredValues(queries: readonly Query[], answers: readonly Answers[]): MeasuredValue[] {
   return queries.map((query) => {
     const found = answers.flatMap((byQuery) => byQuery.get(query.id) ?? []).map((answer) => valueIn(answer, query));
-    return worstOf(query, found) ?? found[0] ?? without(query, "was not asked");
+    return worstOf(query, found) ?? found[0] ?? without(query, "not queried");
   });
 }
 
@@ -185,10 +185,10 @@ function nameIn({by}: Query, labels: Sample["labels"]): string {
 }
 
 function unusable(samples: readonly Sample[]): string {
-  if (!samples.length) return "no data: nothing that was scraped has this metric";
-  if (samples.some(({value}) => value < 0)) return "is below 0: the API server could not count";
-  if (samples.some(({value}) => value === Number.POSITIVE_INFINITY)) return "is infinite: nothing came in to divide by";
-  return "is NaN: nothing happened in the time asked for";
+  if (!samples.length) return "no data: no scrape target exposes this metric";
+  if (samples.some(({value}) => value < 0)) return "negative value: the API server could not count the objects";
+  if (samples.some(({value}) => value === Number.POSITIVE_INFINITY)) return "infinite value: the query divided by zero";
+  return "NaN: no activity in the query window";
 }
 
 function without(query: Query, problem: string): MeasuredValue {

@@ -18,7 +18,7 @@ export type Look = ReturnType<typeof readLooks>[number];
  */
 export function readLooks({name, text}: TextFile) {
   const parts = text.split(/(?<=^end \d+\s+)(?=headroom-cluster )/m);
-  const called = (index: number) => (parts.length > 1 ? `look ${index + 1} of ${parts.length}` : "");
+  const called = (index: number) => (parts.length > 1 ? `snapshot ${index + 1} of ${parts.length}:` : "");
   return parts.map((part, index) => ({...naming(called(index), () => readCluster(part)), file: name}));
 }
 

@@ -38,7 +38,7 @@ export function readMeasurements(files: readonly TextFile[], tables: Pick<Verify
       try {
         return kindOf(file) === kind ? parse(file) : [];
       } catch (error) {
-        problems.push(`${file.name} ${messageOf(error)}`);
+        problems.push(`${file.name}: ${messageOf(error)}`);
         return [];
       }
     });

@@ -12,7 +12,7 @@ import {type JsonDocument, readDocuments, textOf} from "./result-file.js";
 /** The largest list that is read. An object takes about 100 bytes as the script writes it, and 15 kB as kubectl does. */
 export const MOST_LIST_BYTES = 400_000_000;
 
-const instead = "run headroom-objects.sh, which headroom verify --print kubectl prints";
+const instead = "Create the list with headroom-objects.sh, which you can get from headroom verify --print kubectl";
 
 interface ListedObject {
   readonly kind: string;
@@ -56,23 +56,24 @@ function listsOfScript(text: string): ListedObject[][] {
     } else if (line === `objects ${objects.length}`) {
       lists.push(objects);
       objects = [];
-    } else if (line) throw new Error(`line ${index + 1} is ${JSON.stringify(line.slice(0, 60))}: ${instead} again`);
+    } else if (line) throw new Error(`line ${index + 1} is invalid: ${JSON.stringify(line.slice(0, 60))}. ${instead}`);
   }
-  if (objects.length) throw new Error(`ends early, after ${formatCount(objects.length, "objects")}: ${instead} again`);
+  if (objects.length)
+    throw new Error(`the list is truncated after ${formatCount(objects.length, "objects")}. ${instead}`);
   if (lists.every((list) => !list.length)) throw new Error(EMPTY);
   return lists;
 }
 
-const EMPTY = "is an empty list: ask the management cluster, as a user who may list its objects";
+const EMPTY = "the list is empty. Query the management cluster as a user who can list Cluster API objects";
 
 function listsOfKubectl(text: string): ListedObject[][] {
   const documents = readDocuments(text, {most: MOST_LIST_BYTES, instead, key: "apiVersion"});
   const lists = documents.flatMap(itemsOf);
-  if (!lists.length) throw new Error(`is not a list of objects: ${instead}`);
+  if (!lists.length) throw new Error(`not a list of Kubernetes objects. ${instead}`);
   const all = lists.flat();
   if (!all.length) throw new Error(EMPTY);
   const listed = lists.map((objects) => objects.filter((object) => groupOf(object).endsWith(GROUP)).map(listedObject));
-  if (listed.every((list) => !list.length)) throw new Error(`${foreign(all)}: ${instead}`);
+  if (listed.every((list) => !list.length)) throw new Error(`${foreign(all)}. ${instead}`);
   return listed;
 }
 
@@ -117,7 +118,7 @@ function groupOf({apiVersion}: Listed): string {
 
 function foreign(objects: readonly Listed[]): string {
   const kind = String(objects[0]?.kind).slice(0, 40);
-  return `has ${formatCount(objects.length, "objects")}, the first a ${kind}, and nothing of Cluster API`;
+  return `the list has no Cluster API objects (found ${formatCount(objects.length, "objects")}, starting with kind ${kind})`;
 }
 
 export type ObjectList = ReturnType<typeof countObjects>;

@@ -44,7 +44,7 @@ export function answersFrom(
   return new Map(answers);
 }
 
-const byScript = "ask /api/v1/query of Prometheus, as headroom-promql.sh does";
+const byScript = "Run headroom-promql.sh, or save a response from the Prometheus /api/v1/query endpoint";
 
 /**
  * Reads answers of the HTTP API of Prometheus: an object or a list of several, as the script writes it, or a single
@@ -62,7 +62,7 @@ export function readPrometheus(text: string, queries: readonly Query[], fileName
   const known = entries.flatMap((named) => answersIn(named, queries));
   if (known.length) return known;
   const [first] = entries.flat().map(([name]) => name.slice(0, 80));
-  throw new Error(`has no answer to a query of Headroom${first === undefined ? "" : `, but to ${first}`}`);
+  throw new Error(`no result matches a Headroom query${first === undefined ? "" : ` (found ${first})`}. ${byScript}`);
 }
 
 /** The answers of a document; those to a query that was asked twice are answers of their own. */
@@ -93,7 +93,7 @@ function single(content: unknown, queries: readonly Query[], fileName: string): 
   const name = fileName.replace(/^.*[/\\]|\.json$/g, "");
   if (queries.some(({id}) => id === name)) return [[name, content]];
   throw new Error(
-    'is the answer to one query and does not say which: name the file after its id in --print promql, such as etcd-size.json, or put it in an object, such as {"etcd-size": …}'
+    'the result does not identify its query. Name the file after a query ID from headroom verify --print promql, such as etcd-size.json, or wrap the result in an object, such as {"etcd-size": …}'
   );
 }
 
@@ -101,26 +101,26 @@ function entriesOf(content: JsonDocument): [string, unknown][] {
   if (isObject(content)) return Object.entries(content);
   return content.map((entry, index) => {
     if (!isObject(entry) || !("answer" in entry))
-      throw new Error(`entry ${index + 1} must be {"query": …, "answer": …}`);
+      throw new Error(`entry ${index + 1} must have the form {"query": …, "answer": …}`);
     return [String(entry.id ?? entry.query ?? `entry ${index + 1}`), entry.answer];
   });
 }
 
 function readAnswer(answer: unknown): Answer {
-  if (!isObject(answer)) return {error: "is not an answer of Prometheus"};
+  if (!isObject(answer)) return {error: "not a Prometheus response"};
   const {data, status, error} = answer;
   if (status === "error" || (!isObject(data) && status !== "success"))
-    return {error: `Prometheus says: ${String(error ?? status ?? "nothing").slice(0, 200)}`};
-  if (!isObject(data) || !Array.isArray(data.result)) return {error: "has no result"};
+    return {error: `Prometheus error: ${String(error ?? status ?? "no details").slice(0, 200)}`};
+  if (!isObject(data) || !Array.isArray(data.result)) return {error: "the response has no result"};
   if (data.resultType === "scalar") return samplesOf([{value: data.result}]);
   if (data.resultType === "vector" || data.resultType === "matrix") return samplesOf(data.result);
-  return {error: `is a ${String(data.resultType).slice(0, 20)}: ask for numbers`};
+  return {error: `expected a scalar, vector or matrix, got ${String(data.resultType).slice(0, 20)}`};
 }
 
 function samplesOf(result: readonly unknown[]): Answer {
   const samples = result.map(sampleOf);
   const read = samples.filter((sample) => sample !== undefined);
-  return read.length === samples.length ? {samples: read} : {error: 'has a value that is not [time, "number"]'};
+  return read.length === samples.length ? {samples: read} : {error: 'a sample does not have the form [time, "number"]'};
 }
 
 function sampleOf(sample: unknown): Sample | undefined {

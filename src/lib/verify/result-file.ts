@@ -30,7 +30,7 @@ export function readDocuments(text: string, {most = MOST_FILE_BYTES, instead, ke
       return Array.isArray(document) && !document.some(isObject) ? [] : [document]; // "[1]" is a line of a shell
     } catch (error) {
       if (!json.includes(`"${key}"`)) return [];
-      throw new Error(`result ${index + 1} of ${found.length} ${messageOf(error)}`);
+      throw new Error(`result ${index + 1} of ${found.length}: ${messageOf(error)}`);
     }
   });
   return documents.length ? documents : [readDocument(found.at(-1) ?? whole, instead)];
@@ -41,14 +41,14 @@ export function textOf(text: string, most: number, instead: string): string {
   const problem = sizeProblem(text.length, most);
   if (problem) throw new Error(problem);
   const whole = text.replace(/^\ufeff/, "").trim();
-  if (!whole) throw new Error(`is empty; ${instead}`);
+  if (!whole) throw new Error(`the file is empty. ${instead}`);
   return whole;
 }
 
 function readDocument(json: string, instead: string): JsonDocument {
   const content = parse(json, instead);
   if (Array.isArray(content)) return content;
-  if (!isObject(content)) throw new Error("must be an object of JSON");
+  if (!isObject(content)) throw new Error("expected a JSON object");
   return content;
 }
 
@@ -63,7 +63,7 @@ function parse(json: string, instead: string): unknown {
     return JSON.parse(json, refuse);
   } catch (error) {
     throw new Error(
-      problemOf(json, error) ?? `is not JSON: it begins with ${JSON.stringify(json.slice(0, 20))}; ${instead}`
+      problemOf(json, error) ?? `invalid JSON, starting with ${JSON.stringify(json.slice(0, 20))}. ${instead}`
     );
   }
 }
@@ -72,19 +72,19 @@ class Refused extends Error {}
 
 /** `JSON.parse` makes it a key like any other; but who writes it means to harm. */
 function refuse(key: string, value: unknown): unknown {
-  if (key === "__proto__") throw new Refused('has a key "__proto__", which no result has');
+  if (key === "__proto__") throw new Refused('the JSON key "__proto__" is not allowed');
   return value;
 }
 
 /** Undefined where a text is no JSON at all. */
 function problemOf(json: string, error: unknown): string | undefined {
   if (error instanceof Refused) return error.message;
-  if (error instanceof RangeError) return "is nested too deeply";
-  if (/[:[,]\s*[-+]?(?:nan|inf(?:inity)?)\b/i.test(json)) return "is not JSON: it has a number that is NaN or infinite";
+  if (error instanceof RangeError) return "the JSON is nested too deeply";
+  if (/[:[,]\s*[-+]?(?:nan|inf(?:inity)?)\b/i.test(json)) return "invalid JSON: a number is NaN or infinite";
   const bare = json.replace(/"(?:[^"\\]|\\.)*"/gs, "");
-  if (/^[{[]/.test(json) && !closes(bare)) return "is not JSON: it ends early, as if it was cut off";
+  if (/^[{[]/.test(json) && !closes(bare)) return "invalid JSON: the file appears to be truncated";
   const [, bracket] = /,\s*([}\]])/.exec(bare) ?? [];
-  return bracket && `is not JSON: it has a comma before a closing ${bracket}`;
+  return bracket && `invalid JSON: trailing comma before ${bracket}`;
 }
 
 function closes(bare: string): boolean {

@@ -68,7 +68,7 @@ function withAlertBound(query: Query, alerts: readonly AlertRow[]): Query {
   const [asked = "", most] = [expr.split(" > ")[0], alertBoundOf(expr)];
   if (most === undefined || expr !== `${asked} > ${most}` || !query.query.includes(asked))
     throw new Error(
-      `${verifyTables.queries.file} row ${query.id}, column alert: ${alert} fires on other values, ${expr}`
+      `${verifyTables.queries.file} row ${query.id}, column alert: ${alert} must compare this query with a threshold, got ${expr}`
     );
   return {...query, alertBound: {alert, most}};
 }

@@ -6,7 +6,7 @@ import {checkField} from "../scenario/parse.js";
 import {scenarioProblem} from "../scenario/scenario.js";
 import {type Limit, limitUsed} from "../sizing/limits.js";
 import {targetValue} from "../sizing/targets.js";
-import {formatShort} from "../text/format.js";
+import {formatQuantity, formatShort} from "../text/format.js";
 import type {MeasuredAgainst} from "./compare.js";
 import type {CheckedFio} from "./fio.js";
 import {type CheckedValue, failedChecks, type MeasuredValue, measured} from "./limits.js";
@@ -106,8 +106,8 @@ function goals({targets}: Plan, texts: VerifyTexts): string {
 }
 
 function missWords({label, measured, target, unit, atLeast}: CheckedValue, texts: VerifyTexts): string {
-  const told = {label, unit, atLeast, measured: formatShort(measured ?? Number.NaN), target: formatShort(target)};
-  return say(texts, "miss", told);
+  const withUnit = (value: number): string => formatQuantity(value, unit, formatShort);
+  return say(texts, "miss", {label, atLeast, measured: withUnit(measured ?? Number.NaN), target: withUnit(target)});
 }
 
 /** The inputs of a scenario as they were measured: the fleet is then the one management cluster that was. */
