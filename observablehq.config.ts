@@ -39,13 +39,13 @@ const linkTo = ({path, question}: SitePage, name: string, isCurrent: boolean) =>
   `<a href="/${path}" title="${question}"${isCurrent ? ' aria-current="page"' : ""}>${name}</a>`;
 
 /** The menu: each name leads to the first of its pages. */
-function headerOf({menu}: SitePage): string {
+function headerOf({menu, path}: SitePage): string {
   const first = sitePages.filter((page, index) => page.menu && page.menu !== sitePages[index - 1]?.menu);
   const links = first.map((page) => linkTo(page, page.menu ?? "", page.menu === menu));
   return `<a class="skip" href="#observablehq-main">Skip to content</a>
 <nav class="site" aria-label="Pages"><a class="brand" href="/" aria-label="Headroom"><svg width="16" height="16" viewBox="0 0 16 16" fill="currentColor" aria-hidden="true"><path d="M1 15V9h4v6zM6 15V5h4v10zM11 15V1h4v14z"/></svg> <span>Headroom</span></a>
 <span class="pages">${links.join("")}</span>
-<button type="button" class="search" aria-label="Search"><span>Search</span> <kbd aria-hidden="true">/</kbd></button></nav>`;
+<span class="tools"><button type="button" class="search" aria-keyshortcuts="/">Search</button><a class="button" href="/pages/memo"${path === "pages/memo" ? ' aria-current="page"' : ""}>Decision memo</a></span></nav>`;
 }
 
 interface MarkdownIt {

@@ -6,7 +6,6 @@ import {createHash} from "node:crypto";
 import {copyFileSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {joinModules, thirdPartyNotices} from "./bundle.js";
-import {answerEarly} from "./early-answer.js";
 import {prepareCache, runLoaders, watchData} from "./framework.js";
 
 const out = "dist";
@@ -26,7 +25,6 @@ if (process.argv.includes("--watch")) {
     process.exit(status ?? 1);
   }
   const carried = await joinModules(out);
-  answerEarly(out);
   const pages = withoutTimes();
   writeFileSync(join(out, ".nojekyll"), ""); // or GitHub Pages drops folders that start with an underscore
   copyFileSync("data/verify/headroom-cluster.sh", join(out, "headroom-cluster.sh"));

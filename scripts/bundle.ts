@@ -49,7 +49,7 @@ export async function joinModules(out: string): Promise<string[]> {
  * entries share, and the answer would wait for twenty of them.
  */
 function keepModelWhole(entries: readonly string[], modules: readonly string[]): void {
-  const [part, whole] = ["lib/model/value", "components/opening"].map((name) => {
+  const [part, whole] = ["lib/model/value", "lib/risk/overview"].map((name) => {
     const found = modules.find((file) => file.includes(join("_import", `${name}.`)));
     if (!found) throw new Error(`the site has no module ${name}`);
     return found;

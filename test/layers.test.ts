@@ -14,6 +14,7 @@ const order = [
   ["cost", "rollout"],
   ["plan"],
   ["failure"],
+  ["bom"],
   ["lists", "layout", "growth", "sweep", "whatif", "verify", "config"],
   ["operations", "workload"],
   ["risk"],

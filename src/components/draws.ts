@@ -1,28 +1,76 @@
+/** Asks the workers for everything that takes many plans: forecasts, layout comparisons and simulations. */
+
 import {FileAttachment, Generators} from "observablehq:stdlib";
-import type {Answers, Question, Subject} from "../lib/risk/questions.js";
+import type {SliderKind} from "../lib/plan/design-zones.js";
+import type {Answers, Question, RiskSetting, Subject} from "../lib/risk/questions.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {bookOfScenario} from "../lib/scenario/scenario.js";
-import type {FromDraws, ToDraws} from "./draws-worker.js";
+import type {SliderRange} from "../lib/scenario/slider-range.js";
 import {priceFiles} from "./prices.js";
 import {savedBook} from "./storage.js";
-
-const REST_MS = 400;
+import {today} from "./today.js";
+import {WorkerQueue} from "./worker-queue.js";
 
 const addresses = {
   catalog: FileAttachment("../data/catalog.json").href,
   books: Object.fromEntries(Object.entries(priceFiles).map(([id, {href}]) => [id, href]))
 };
 
-/** The built first page has started one before anything else: scripts/early-answer.ts. */
-let {planner} = globalThis as {planner?: Worker};
-let comparer: Worker | undefined;
-let drawer: Worker | undefined;
-let asked = 0;
+/** Starts a worker that answers the questions of src/lib/risk/questions.ts. */
+export function createWorkerQueue(): WorkerQueue {
+  return new WorkerQueue(() => {
+    const worker = new Worker(import.meta.resolve("./draws-worker.js"), {type: "module"});
+    worker.postMessage(addresses);
+    return worker;
+  });
+}
 
-/**
- * What thousands of drawn plans say about a scenario, worked out beside the page: `const risk = draws(input, {about: "risk"})`.
- * The cell has `undefined` until the answer is there. Inputs that change again drop what was asked.
- */
+// The forecast has a worker to itself, so that it never waits behind a simulation.
+const forecaster = createWorkerQueue();
+const comparer = createWorkerQueue();
+const simulator = createWorkerQueue();
+
+/** Asks one question. A later question on the same channel replaces one that has not started, whose promise never settles. */
+export function ask<S extends Subject>(
+  queue: WorkerQueue,
+  channel: string,
+  input: ScenarioInput,
+  question: Question & {readonly about: S},
+  uncertainty = ""
+): Promise<Answers[S]> {
+  return queue.request(channel, {question, setting: settingOf(input, uncertainty)}) as Promise<Answers[S]>;
+}
+
+export const forecastOf = (input: ScenarioInput): Promise<Answers["forecast"]> =>
+  ask(forecaster, "forecast", input, {about: "forecast", today: today()});
+
+export const baselineForecastOf = (input: ScenarioInput): Promise<Answers["forecast"]> =>
+  ask(forecaster, "baseline", input, {about: "forecast", today: today()});
+
+export const overviewDetailsOf = (input: ScenarioInput): Promise<Answers["overview"]> =>
+  ask(forecaster, "overview", input, {about: "overview", today: today()});
+
+export const paymentsOf = (input: ScenarioInput): Promise<Answers["money"]> =>
+  ask(forecaster, "money", input, {about: "money", today: today()});
+
+export const layoutsOf = (input: ScenarioInput): Promise<Answers["layouts"]> =>
+  ask(comparer, "layouts", input, {about: "layouts", today: today()});
+
+export const designZones = (input: ScenarioInput, kind: SliderKind, range: SliderRange): Promise<Answers["zones"]> =>
+  ask(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {about: "zones", kind, range});
+
+/** Returns the P90 budget in USD, with the input ranges that the page's address sets. */
+export const budgetOf = (input: ScenarioInput): Promise<Answers["budget"]> =>
+  ask(simulator, "budget", input, {about: "budget", today: today()}, uncertaintyParameters());
+
+function uncertaintyParameters(): string {
+  const parameters = location.search.slice(1).split("&");
+  return parameters.filter((parameter) => parameter.startsWith("u.")).join("&");
+}
+
+const SIMULATION_DELAY_MS = 200;
+
+/** Yields `undefined` and then the result of a simulation: `const risk = draws(input, {about: "risk"})`. */
 export function draws<S extends Subject>(
   input: ScenarioInput,
   question: Question & {readonly about: S},
@@ -30,56 +78,15 @@ export function draws<S extends Subject>(
 ): AsyncGenerator<Answers[S] | undefined> {
   return Generators.observe((notify) => {
     notify(undefined);
-    let isWaiting = false;
-    const timer = setTimeout(async () => {
-      isWaiting = true;
-      drawer ??= open();
-      notify((await ask(drawer, input, question, uncertainty)) as Answers[S]);
-      isWaiting = false;
-    }, REST_MS);
-    return () => {
-      clearTimeout(timer);
-      if (!isWaiting) return;
-      drawer?.terminate(); // it is busy with something that nobody waits for
-      drawer = undefined;
-    };
+    const timer = setTimeout(
+      async () => notify(await ask<S>(simulator, question.about, input, question, uncertainty)),
+      SIMULATION_DELAY_MS
+    );
+    return () => clearTimeout(timer);
   });
 }
 
-/** The answer of the first page, what stands below it, or what is paid, worked out beside the page; what a cell shows stays until it is there. */
-export function overview<S extends "answer" | "overview" | "money">(about: S, input: ScenarioInput, today: string) {
-  planner ??= open();
-  return ask(planner, input, {about, today}) as Promise<Answers[S]>;
-}
-
-/** The same years in every layout: in a worker of their own, so that no other answer waits for them. */
-export function layouts(input: ScenarioInput, today: string): Promise<Answers["layouts"]> {
-  comparer ??= open();
-  return ask(comparer, input, {about: "layouts", today}) as Promise<Answers["layouts"]>;
-}
-
-function open(): Worker {
-  const opened = new Worker(import.meta.resolve("./draws-worker.js"), {type: "module"});
-  opened.postMessage(addresses satisfies ToDraws);
-  return opened;
-}
-
-function ask(worker: Worker, input: ScenarioInput, question: Question, uncertainty = ""): Promise<Answers[Subject]> {
-  const id = ++asked;
-  const answered = new Promise<Answers[Subject]>((resolve, reject) => {
-    const hear = ({data}: MessageEvent<FromDraws>) => {
-      if (data.id !== id) return;
-      worker.removeEventListener("message", hear);
-      if ("problem" in data) reject(new Error(data.problem));
-      else if ("answer" in data) resolve(data.answer);
-    };
-    worker.addEventListener("message", hear);
-  });
-  worker.postMessage({id, question, setting: settingOf(input, uncertainty)} satisfies ToDraws);
-  return answered;
-}
-
-function settingOf(input: ScenarioInput, uncertainty: string) {
+function settingOf(input: ScenarioInput, uncertainty: string): RiskSetting {
   const text = input.ownBook ? savedBook(input.ownBook) : "";
   const own = text && input.ownBook ? {own: {name: input.ownBook, text}} : {};
   return {input, uncertainty, book: {id: bookOfScenario(input), ...own}};

@@ -58,11 +58,9 @@ document.addEventListener("click", ({target}) => {
   path = number.dataset.explain ?? "";
   name = number.closest<HTMLElement>("[data-plan]")?.dataset.plan ?? "";
   document.getElementById("observablehq-main")?.append(panel);
-  const steps = document.querySelector(".do")?.getBoundingClientRect(); // at the right, and read along with the numbers
-  const coversSteps = steps !== undefined && steps.top < innerHeight && steps.bottom > innerHeight / 3;
-  panel.classList.toggle("left", coversSteps || number.getBoundingClientRect().left > innerWidth / 2);
   render();
   if (!panel.open) panel.show();
+  anchorPanel(number.getBoundingClientRect());
   close.focus({preventScroll: true});
 });
 document.addEventListener("keydown", ({key}) => {
@@ -72,6 +70,18 @@ panel.addEventListener("close", () => {
   const inPlan = name && `[data-plan="${CSS.escape(name)}"] `;
   document.querySelector<HTMLElement>(`${inPlan}[data-explain="${CSS.escape(path)}"]`)?.focus({preventScroll: true});
 });
+
+const PANEL_GAP = 8;
+
+/** Places the panel below the number that it explains, or above it if there is more space there. */
+function anchorPanel({left, top, bottom}: DOMRect): void {
+  const isBelow = innerHeight - bottom >= top;
+  const x = Math.max(PANEL_GAP, Math.min(left, document.documentElement.clientWidth - panel.offsetWidth - PANEL_GAP));
+  panel.style.setProperty("--left", `${x}px`);
+  panel.style.setProperty("--top", isBelow ? `${bottom + PANEL_GAP}px` : "auto");
+  panel.style.setProperty("--bottom", isBelow ? "auto" : `${innerHeight - top + PANEL_GAP}px`);
+  panel.style.setProperty("--space", `${(isBelow ? innerHeight - bottom : top) - 2 * PANEL_GAP}px`);
+}
 
 function render(): void {
   const by = shown.get(name);

@@ -10,9 +10,12 @@ export function save(name: string, content: BlobPart, type = ""): void {
   setTimeout(() => URL.revokeObjectURL(url), REVOKE_MS);
 }
 
-/** One button with the files under it: `downloads(download("Bill (CSV)", …), download("Plan (JSON)", …))`. */
-export function downloads(...files: readonly HTMLElement[]): HTMLElement {
-  const menu = html<HTMLDetailsElement>`<details class="downloads"><summary>Download</summary><div>${files}</div></details>`;
+/** Creates a Download menu: `downloads(download("BOM (CSV)", …), download("Plan (JSON)", …))`. */
+export const downloads = (...files: readonly HTMLElement[]): HTMLElement => menu("Download", ...files);
+
+/** Creates a button that opens a list of commands. Escape or a click elsewhere closes it. */
+export function menu(title: string, ...commands: readonly HTMLElement[]): HTMLDetailsElement {
+  const menu = html<HTMLDetailsElement>`<details class="downloads"><summary>${title}</summary><div>${commands}</div></details>`;
   const close = (event: Event) => {
     const isEscape = event instanceof KeyboardEvent && event.key === "Escape";
     if (isEscape) menu.querySelector("summary")?.focus();

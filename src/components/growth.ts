@@ -3,9 +3,9 @@ import {fieldId, type Milestone} from "../lib/scenario/field-kinds.js";
 import {type FieldKey, fields, type Scenario, type ScenarioInput} from "../lib/scenario/fields.js";
 import {fieldsOfMode, isOfMode} from "../lib/scenario/growth-fields.js";
 import {milestonesTable} from "../lib/scenario/milestones.js";
-import type {Changes} from "./bar.js";
 import {type FieldInput, fieldInput} from "./inputs.js";
 import {withListFile} from "./lists.js";
+import type {Changes} from "./scenario/store.js";
 
 /** A field of growth, shown where the mode goes by it. What is entered takes the place of the bar's number or rate. */
 export function growthInput(key: FieldKey, set: (changes: Changes) => void): FieldInput {

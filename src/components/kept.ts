@@ -1,7 +1,15 @@
 type Input = HTMLElement & {value: unknown};
 
+let prepareAddress = (): unknown => undefined;
+
+/** Sets what runs before a page parameter is written, so that an address without a query first gets its scenario. */
+export function beforeAddressChange(prepare: () => unknown): void {
+  prepareAddress = prepare;
+}
+
 /** Puts parameters of a page into the address, in place of those that begin so: `setParameters("w.", "w.nodes=500")`. */
 export function setParameters(beginning: string, parameters: string): void {
+  if (parameters) prepareAddress();
   const others = location.search
     .slice(1)
     .split("&")
@@ -17,7 +25,7 @@ export function setParameter(name: string, value: string): void {
 
 /**
  * Keeps what a page's own input is set to in the address: `view(kept("b.rate", Inputs.range(…)))`. The name begins with a letter
- * and a dot, as no field of the scenario does (`d.`, `g.`, `u.` and `w.` are taken); pages with the same name share what is set.
+ * and a dot, as no field of the scenario does (`d.`, `g.`, `p.`, `u.` and `w.` are taken); pages with the same name share what is set.
  */
 export function kept<Kept extends Input>(name: string, input: Kept): Kept {
   const initial = input.value;

@@ -1,56 +1,117 @@
-import {html} from "htl";
-import {MONTHS_PER_YEAR} from "../lib/model/sums.js";
-import type {LayoutColumn, LayoutsAhead} from "../lib/risk/layouts-ahead.js";
-import type {ScenarioInput} from "../lib/scenario/fields.js";
-import {formatUsd} from "../lib/text/format.js";
-import {layouts} from "./draws.js";
+/** The comparison of regional layouts: one row per layout, with bars for its TCO and its blast radius. */
+
+import {max} from "d3-array";
+import {tcoLabel} from "../lib/cost/cost.js";
+import type {FailureSummary, LayoutColumn, LayoutsAhead} from "../lib/risk/layouts-ahead.js";
+import type {OverviewDetails} from "../lib/risk/overview.js";
+import {convertAmounts, formatMoney} from "../lib/text/currency.js";
+import {formatDuration, formatNumber, formatPercent, upperFirst} from "../lib/text/format.js";
+import {moneyDelta} from "./delta.js";
+import {type Child, deferred, el} from "./dom.js";
+import type {Background} from "./live-plan.js";
+import {meter} from "./meter.js";
 import {changeButton} from "./scenario.js";
 import {scrolling} from "./table.js";
 
-/** As many management clusters as the picture of a region has room for. */
-const MOST_DRAWN = 6;
+/** A layout's icon has room for this many regions, and for this many management clusters in each. */
+const MOST_DRAWN = {regions: 4, clusters: 6};
 
-/**
- * The layouts of a fleet side by side, once they are worked out beside the page: `${layoutsTable(input, today, months)}`.
- */
-export async function layoutsTable(input: ScenarioInput, today: string, months: number): Promise<HTMLElement> {
-  document.querySelector(".layouts")?.setAttribute("aria-busy", "true"); // it is of the fleet before
-  return sideBySide(await layouts(input, today), months);
+const failureColors = {down: "var(--warm)", unmanaged: "var(--tier-fleet)"};
+
+export function layoutComparison({value: layouts, currency}: Background<LayoutsAhead>): HTMLElement {
+  const {columns, otherSizing, caption, faults, clusters, months} = layouts;
+  const all = [...columns, otherSizing];
+  const currentUsd = columns.find(({isCurrent}) => isCurrent)?.usd;
+  const highestUsd = max(all, ({usd, fault, isCurrent}) => (fault && !isCurrent ? undefined : usd)) ?? 1;
+  const headings = [tcoLabel(months), "If a management cluster fails", "If a region fails"];
+
+  const cost = ({usd, monthlyUsd, buy, fault, isCurrent}: LayoutColumn): Child => {
+    const isCompared = !isCurrent && usd !== undefined && currentUsd !== undefined;
+    const monthly = monthlyUsd === undefined ? "" : `${formatMoney(monthlyUsd, currency)}/month`;
+    return [
+      el("b", "", usd === undefined ? "–" : formatMoney(usd, currency)),
+      " ",
+      isCompared &&
+        Object.assign(moneyDelta(usd * currency.rate, currentUsd * currency.rate, currency), {
+          title: "Compared with this plan"
+        }),
+      fault
+        ? el("small", "warning", `Not viable: ${fault}`)
+        : meter([{share: (usd ?? 0) / highestUsd, color: isCurrent ? "var(--accent)" : "var(--tier-platform)"}]),
+      el("small", "", [monthly, buy].filter(Boolean).join(" · "))
+    ];
+  };
+
+  const row = (layout: LayoutColumn) => {
+    const cells = [
+      cost(layout),
+      blastRadius(layout.clusterFailure, clusters),
+      blastRadius(layout.regionFailure, clusters)
+    ];
+    const name = el("span", "", el("b", "", layout.name), el("small", "", upperFirst(layout.what)));
+    return el(
+      "tr",
+      layout.isCurrent ? "chosen" : "",
+      el("th", {scope: "row"}, el("div", "", icon(layout), name)),
+      cells.map((cell, index) => el("td", {"data-label": headings[index]}, cell)),
+      el("td", "", selection(layout, layout === otherSizing))
+    );
+  };
+
+  const head = ["Layout", ...headings, el("span", "visually-hidden", "Selection")].map((text) =>
+    el("th", {scope: "col"}, text)
+  );
+  const table = el("table", "", el("thead", "", el("tr", "", head)), el("tbody", "", all.map(row)));
+  const key = (name: string, color: string) => el("span", "", el("i", {style: `background: ${color}`}), name);
+  return deferred(
+    el(
+      "div",
+      "",
+      el(
+        "p",
+        "legend",
+        key("Clusters down", failureColors.down),
+        key("Running but unmanaged", failureColors.unmanaged)
+      ),
+      scrolling(el("div", {class: "table layouts", role: "region", "aria-label": "Layout comparison"}, table)),
+      el("p", "footnote", `${caption} Blast radius is for today's fleet. ${faults}`)
+    )
+  );
 }
 
-/** Labels the TCO by its planning horizon: "3-year TCO" or "18-month TCO". */
-function labelTco(months: number): string {
-  return months % MONTHS_PER_YEAR ? `${months}-month TCO` : `${months / MONTHS_PER_YEAR}-year TCO`;
+/** Offers a canary management cluster with its price. It is empty if the plan has one or the user chose an upgrade strategy. */
+export function canaryButton({value: {canary}, currency}: Background<OverviewDetails>): HTMLElement | string {
+  if (!canary) return "";
+  return deferred(
+    changeButton(convertAmounts(canary.text, currency), canary.input, "Added a canary management cluster.")
+  );
 }
 
-/** Renders the layout comparison for a planning horizon of `months`. */
-export function sideBySide({columns, caption, faults}: LayoutsAhead, months: number): HTMLElement {
-  const row = (name: string, cell: (column: LayoutColumn) => unknown) =>
-    html`<tr><th scope="row">${name}</th>${columns.map(
-      (one) => html`<td class=${one.isCurrent && "chosen"} data-label=${one.name}>${cell(one)}</td>`
-    )}</tr>`;
-  const head = (one: LayoutColumn) =>
-    html`<th scope="col" class=${one.isCurrent && "chosen"}>${picture(one)}${one.name} <small>${one.what}</small></th>`;
-  return scrolling(html`<div class="table stacks layouts" role="region" aria-label="Layout comparison"><table>
-    <caption>${caption}</caption>
-    <thead><tr><td></td>${columns.map(head)}</tr></thead>
-    <tbody>${[
-      row("Hardware", ({buy}) => buy),
-      row(labelTco(months), ({usd}) => (usd === undefined ? "–" : formatUsd(usd))),
-      row("If a management cluster fails today", ({clusterFails}) => clusterFails),
-      row("If a region fails today", ({regionFails}) => regionFails),
-      row("Blast radius (workload control planes lost)", ({apiServers}) => apiServers),
-      row("Selection", decision)
-    ]}</tbody></table>${faults && html`<p><small>${faults}</small></p>`}</div>`);
+function blastRadius({down, unmanaged, recoveryMinutes}: FailureSummary, clusters: number): Child {
+  const counts = [down > 0 && `${formatNumber(down)} down`, unmanaged > 0 && `${formatNumber(unmanaged)} unmanaged`];
+  const recovery = recoveryMinutes > 0 && ` · RTO about ${formatDuration(recoveryMinutes)}`;
+  return [
+    counts.filter(Boolean).join(", ") || "No impact",
+    meter([
+      {share: down / clusters, color: failureColors.down},
+      {share: unmanaged / clusters, color: failureColors.unmanaged}
+    ]),
+    el("small", "", `${formatPercent((down + unmanaged) / clusters)} of the fleet`, recovery)
+  ];
 }
 
-function picture({id, regions}: LayoutColumn): HTMLElement {
+function icon({regions}: LayoutColumn): HTMLElement {
   const region = (count: number) =>
-    html`<span>${Array.from({length: Math.min(count, MOST_DRAWN)}, () => html`<i></i>`)}</span>`;
-  return html`<span class=${`picture ${id}`} aria-hidden="true">${regions.map(region)}</span>`;
+    el(
+      "span",
+      "",
+      Array.from({length: Math.min(count, MOST_DRAWN.clusters)}, () => el("i", ""))
+    );
+  return el("span", {class: "picture", "aria-hidden": "true"}, regions.slice(0, MOST_DRAWN.regions).map(region));
 }
 
-function decision({isCurrent, name, changes, fault}: LayoutColumn): HTMLElement {
-  if (isCurrent) return html`<b>This plan${fault && " (not viable)"}</b>`;
-  return Object.assign(changeButton("Use layout", changes, `Layout: ${name}.`), {ariaLabel: `Use layout: ${name}`});
+function selection({isCurrent, name, changes}: LayoutColumn, isOtherSizing: boolean): HTMLElement {
+  if (isCurrent) return el("span", "tag", "This plan");
+  const text = isOtherSizing ? "Show design" : "Use layout";
+  return Object.assign(changeButton(text, changes, `Switched to: ${name}.`), {ariaLabel: `${text}: ${name}`});
 }

@@ -6,7 +6,7 @@ import {formatComparison, parseComparison} from "../lib/compare/link.js";
 import type {MemoOption} from "../lib/compare/memo.js";
 import {plan} from "../lib/plan/plan.js";
 import {fieldsOf, type ScenarioInput} from "../lib/scenario/fields.js";
-import {formatStoredLink, parseStoredLink, type Reading} from "../lib/scenario/link.js";
+import {formatLink, parseStoredLink, type Reading} from "../lib/scenario/link.js";
 import {setParameter} from "./kept.js";
 import {withPrices} from "./prices.js";
 import {remember, remembered, savedScenarios, saveScenarios} from "./storage.js";
@@ -17,7 +17,7 @@ type Options = HTMLElement & {value: readonly ScenarioInput[]};
 export function optionsInput(catalog: Catalog): Options {
   const last = location.search ? "" : remembered("comparison"); // a link is never mixed with what the browser keeps
   const linked = parseComparison(new URLSearchParams(location.search).get("d.with") ?? last, catalog);
-  const queries = linked.comparison.scenarios.map((one) => formatStoredLink(one, catalog));
+  const queries = linked.comparison.scenarios.map((one) => formatLink(one, catalog));
   const chosen = new Set(queries);
   const readingsOf = (query: string) =>
     linked.readings[queries.indexOf(query)] ?? parseStoredLink(query, catalog).readings ?? [];
@@ -36,7 +36,7 @@ export function optionsInput(catalog: Catalog): Options {
   /** What else a plan that is compared may mean; who takes that has it from then on, in what was saved too. */
   function offer(query: string, name: string, {input, note, take}: Reading): HTMLElement {
     const taken = () => {
-      const [meant, saved] = [formatStoredLink(input, catalog), savedScenarios()];
+      const [meant, saved] = [formatLink(input, catalog), savedScenarios()];
       if (query === remembered("today")) remember("today", meant);
       const scenarios = saved.scenarios.map((one) => (one.query === query ? {...one, query: meant} : one));
       saveScenarios({...saved, scenarios});

@@ -13,7 +13,7 @@ import {kindOf, readMeasurements} from "../lib/verify/measurements.js";
 import {MOST_LIST_BYTES} from "../lib/verify/objects.js";
 import type {VerifyTables} from "../lib/verify/tables.js";
 import {readText} from "./files.js";
-import {change} from "./scenario.js";
+import {change, openScenario} from "./scenario.js";
 import {remember, remembered} from "./storage.js";
 
 const KEPT = "measured";
@@ -58,8 +58,10 @@ export function ownCluster(tables: VerifyTables, catalog: Catalog) {
     const {clusters = 0, machines} = found;
     const size = [formatCount(clusters, "clusters"), machines && formatCount(machines, "machines")].filter(Boolean);
     const paced = own && pacedGrowth(paceOf(looks, tables));
+    // Without a link the page shows an example, whose settings do not belong to this cluster.
+    const apply = location.search ? change : openScenario;
     if (clusters)
-      change(
+      apply(
         {...(own && ofCluster), ...found, ...(paced && {...paced, to: undefined, growthPercent: undefined})},
         `The plan now matches your fleet: ${size.join(", ")}.`
       );

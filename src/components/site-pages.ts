@@ -7,29 +7,29 @@ export interface SitePage {
   readonly question: string;
 }
 
-/** Every page of the site, in the order of a meeting; tests, the bench and the weight check walk through it. */
+/** Every page of the site, in menu order. Tests and the benchmark walk through this list. */
 export const sitePages: readonly SitePage[] = [
   {path: "", menu: "Overview", title: "Overview", question: "What does this fleet need, and when?"},
   {
-    path: "pages/growth",
-    menu: "Overview",
-    title: "Forecast",
-    question: "When will capacity run out, and when should you order more?"
+    path: "pages/scale",
+    menu: "Scale map",
+    title: "Scale map",
+    question: "At which fleet sizes does the design change?"
   },
-  {path: "pages/cost", menu: "Cost", title: "Cost", question: "What does it cost, and what drives the cost?"},
-  {path: "pages/bill", menu: "Cost", title: "BOM", question: "What exactly do you need to order?"},
-  {path: "pages/memo", menu: "Decision memo", title: "Decision memo", question: "How do the options compare?"},
+  {path: "pages/bill", menu: "BOM", title: "BOM", question: "What exactly do you need to order?"},
+  {path: "pages/targets", menu: "BOM", title: "Storage targets", question: "How fast must the disks and network be?"},
   {
     path: "pages/layouts",
-    menu: "Decision memo",
+    menu: "Layouts",
     title: "Layouts",
     question: "Do you need one management cluster or several?"
   },
+  {path: "pages/cost", menu: "Cost", title: "Cost", question: "What does it cost, and what drives the cost?"},
   {
     path: "pages/limits",
     menu: "Limits",
     title: "Limits",
-    question: "What is the bottleneck, and what happens in a failure?"
+    question: "What is the bottleneck, and when will you reach it?"
   },
   {
     path: "pages/workload",
@@ -44,12 +44,6 @@ export const sitePages: readonly SitePage[] = [
     question: "Which files, flags and alerts do you need to apply?"
   },
   {
-    path: "pages/targets",
-    menu: "Deploy",
-    title: "Storage targets",
-    question: "How fast must the disks and network be?"
-  },
-  {
     path: "pages/verification",
     menu: "Health check",
     title: "Health check",
@@ -57,9 +51,11 @@ export const sitePages: readonly SitePage[] = [
   },
   {
     path: "pages/measurements",
+    menu: "Sources",
     title: "Sources",
     question: "How accurate is the model, and where do its numbers come from?"
-  }
+  },
+  {path: "pages/memo", title: "Decision memo", question: "How do the options compare?"}
 ];
 
 /** The page at an address, such as "/headroom/pages/limits.html"; home where there is none. */

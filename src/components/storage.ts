@@ -3,7 +3,7 @@ import {scenarioName} from "../lib/compare/comparison.js";
 import {plan} from "../lib/plan/plan.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {formatSaved, parseSaved, type SavedScenarios, withSaved} from "../lib/scenario/file.js";
-import {formatStoredLink} from "../lib/scenario/link.js";
+import {formatLink} from "../lib/scenario/link.js";
 
 type Storage = "localStorage" | "sessionStorage";
 
@@ -63,7 +63,7 @@ export function saveScenarios(saved: SavedScenarios): void {
  */
 export function saveScenario(input: ScenarioInput, catalog: Catalog): string {
   const name = scenarioName(plan(input, catalog));
-  const query = formatStoredLink(input, catalog);
+  const query = formatLink(input, catalog);
   const next = withSaved(savedScenarios(), {name, query});
   saveScenarios(next);
   return next.scenarios.findLast((saved) => saved.query === query)?.name ?? name;

@@ -1,5 +1,5 @@
 import type {Catalog} from "../catalog/tables.js";
-import {formatStoredLink, namesBasis, parseStoredLink} from "../scenario/link.js";
+import {formatLink, namesBasis, parseStoredLink} from "../scenario/link.js";
 import {quoted} from "../text/parse.js";
 import {type Comparison, letters, MOST_COMPARED, MOST_REASON} from "./comparison.js";
 
@@ -8,7 +8,7 @@ import {type Comparison, letters, MOST_COMPARED, MOST_REASON} from "./comparison
  * semicolons for what would end it.
  */
 export function formatComparison({scenarios, pick, reason}: Comparison, catalog: Catalog): string {
-  const parts = scenarios.map((input, index) => `${letters[index]}=${embedded(formatStoredLink(input, catalog))}`);
+  const parts = scenarios.map((input, index) => `${letters[index]}=${embedded(formatLink(input, catalog))}`);
   if (pick !== undefined) parts.push(`pick=${letters[pick]}`);
   if (reason) parts.push(`reason=${encodeURIComponent(reason).replace(/%20/g, "+")}`);
   return parts.length ? `?${parts.join("&")}` : "";

@@ -43,3 +43,8 @@ export function dayText(date: string): string {
 function timeOf(date: string): number {
   return Date.parse(`${date}T00:00:00Z`);
 }
+
+/** Formats the month of an ISO date where space is tight: "Feb 2028". */
+export function shortMonthText(date: string): string {
+  return dateText(date.slice(0, "2028-02-01".length)).replace(/^(\w{3})\w*/, "$1");
+}

@@ -1,7 +1,9 @@
+import type {Catalog} from "../catalog/tables.js";
 import {MONTHS_PER_YEAR} from "../model/sums.js";
 import type {ClusterClass, Milestone} from "../scenario/field-kinds.js";
 import {fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
 import {ASSUMED_PERCENT, type GrowthKey} from "../scenario/growth-fields.js";
+import {completeScenario} from "../scenario/scenario.js";
 import {atClusters} from "../sizing/management.js";
 import {addDays, addMonths, daysBetween, firstOfNextMonth, monthsUntil} from "./dates.js";
 
@@ -37,6 +39,11 @@ export function growthFrom(scenario: Scenario, today: string): Growth {
       : growthPercent !== "auto" && {mode: "compound", per: "year", clustersPercent: growthPercent})
   };
   return {scenario, start, today, isAssumed: !isGrowing(scenario), settings};
+}
+
+/** Returns a scenario that names its start month, so that its deadlines stay the same whenever it is opened. */
+export function withStartPinned(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput {
+  return {...input, start: growthFrom(completeScenario(input, catalog), today).start};
 }
 
 /** The day on which servers are there that are ordered today; in a cloud nothing has a lead time. */

@@ -1,4 +1,5 @@
 import {group, sum} from "d3-array";
+import type {AddedPurchase} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
 import {inWholeUsd, lacksLicences, paidOnce, tcoLabel} from "../cost/cost.js";
 import {linesWhere} from "../model/bill.js";
@@ -251,4 +252,11 @@ export function paidParts(plan: Plan, sums: readonly RollUp[], money?: Money) {
     return new Map(tiers.flat().map((at, index) => [at, whole[index]]));
   });
   return parts.map(({name, paths}, index) => ({name, paths, usd: [starts?.get(index) ?? 0, months?.get(index) ?? 0]}));
+}
+
+/** Returns the hardware that the first order has in addition to today's plan, or `undefined` if there is none. */
+export function findAddedPurchase(plan: Pick<Plan, "cost">, money: Money | undefined): AddedPurchase | undefined {
+  const usd = forAddedHosts(plan, money);
+  if (!usd) return undefined;
+  return {name: money?.forGrowth ? `${formatCount(money.forGrowth, "servers")} for growth` : "Additional hosts", usd};
 }

@@ -10,6 +10,9 @@ export type ReserveNow = {
   readonly until: string;
   /** For example, "196 vCPU, 872 GiB RAM" or "20 servers". */
   readonly hardware: string;
+  /** The reserved capacity on existing hosts; 0 if servers are ordered instead. */
+  readonly vcpu: number;
+  readonly memoryGiB: number;
 };
 
 /** Returns the first purchase or reservation, or `undefined` if it is no larger than what is required today. */
@@ -26,6 +29,8 @@ export function describeReserveNow({purchases, months, money, catalog}: GrowthAh
 
   return {
     until: dateText(lastCovered.fleet.date),
-    hardware: say(catalog, "reserve-now/hardware", {servers, vcpu, memoryGiB})
+    hardware: say(catalog, "reserve-now/hardware", {servers, vcpu, memoryGiB}),
+    vcpu,
+    memoryGiB
   };
 }

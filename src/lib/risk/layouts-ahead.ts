@@ -1,8 +1,8 @@
 import {group, least, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {failureRow} from "../failure/failure.js";
-import type {FailureScope} from "../failure/losses.js";
-import {mostDown, shortFailure, worstLoss} from "../failure/messages.js";
+import {type FailureScope, lossesOf} from "../failure/losses.js";
+import {type FailureRow, worstLoss} from "../failure/messages.js";
 import {dateText} from "../growth/dates.js";
 import {type GrowthAhead, growthOf} from "../growth/growth.js";
 import {layoutWords} from "../layout/compare.js";
@@ -10,7 +10,7 @@ import {faultOf, type LayoutOption, layoutsOf} from "../layout/layouts.js";
 import {say} from "../model/say.js";
 import {inNumbers} from "../model/value.js";
 import {isOnExistingHosts, managersWords} from "../plan/headline.js";
-import type {Plan} from "../plan/plan.js";
+import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {formatPercent} from "../text/format.js";
 
@@ -38,6 +38,10 @@ export function layoutsAhead(input: ScenarioInput, catalog: Catalog, today: stri
   );
   return {
     columns,
+    /** The design of the other sizing method: the guide's, or the calculated one if the plan follows the guide. */
+    otherSizing: otherSizingColumn(input, catalog, today),
+    clusters: own.growth.scenario.clusters,
+    months: own.months.length - 1,
     date: fillings.date,
     caption: say(catalog, `layouts/${works.length ? "work" : "none"}`, fillings),
     faults: faults.filter(Boolean).join(" "),
@@ -45,33 +49,71 @@ export function layoutsAhead(input: ScenarioInput, catalog: Catalog, today: stri
   };
 }
 
+function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string): LayoutColumn {
+  const changes = {
+    basis: input.basis === "guide" ? "demand" : "guide",
+    layout: "auto",
+    managementClusters: "auto"
+  } as const;
+  const other = {...input, ...changes};
+  const planned = plan(other, catalog);
+  const losses = inNumbers(() => lossesOf(planned, catalog));
+  const option = {
+    id: planned.management.layout,
+    isCurrent: false,
+    hypothetical: false,
+    input: other,
+    plan: planned,
+    losses
+  };
+  const tier = catalog.tiers.find(({id}) => id === planned.tier.id)?.label;
+  const name = changes.basis === "guide" ? `The guide's ${tier} design` : "Calculated design";
+  return {...columnOf(option, growthOf(other, catalog, today), catalog), name, changes};
+}
+
 const lastOf = ({months}: GrowthAhead) => months.reduce((_, month) => month);
 
 /** @param ahead none for what does not work from the start */
-function columnOf(option: LayoutOption, ahead: GrowthAhead | undefined, catalog: Catalog) {
+function columnOf(
+  option: Pick<LayoutOption, "id" | "isCurrent" | "hypothetical" | "input" | "plan" | "losses">,
+  ahead: GrowthAhead | undefined,
+  catalog: Catalog
+) {
   const {id, isCurrent, hypothetical, input, plan, losses} = option;
   const then = ahead && lastOf(ahead);
   const more = then && then.plan.management.clusters > plan.management.clusters && then.plan.management.clusters;
   const lost = (scope: FailureScope) => inNumbers(() => failureRow(worstLoss(losses, scope), plan, catalog));
+  const clusterFailure = lost("management-cluster");
+  const regionFailure = lost("region");
   const {name, what} = layoutWords(plan, catalog);
+  const {layout = "auto", managementClusters = "auto", regions} = input;
+  const changes: ScenarioInput = {layout, managementClusters, ...(regions && {regions})};
   return {
     ...{id, isCurrent, hypothetical, name},
     what: say(catalog, "layouts/what", {what, hypothetical, more, date: then && dateText(then.fleet.date)}),
     managers: managersWords(plan, catalog),
     regions: plan.management.regions.map(({managementClusters}) => managementClusters),
-    changes: {layout: input.layout, managementClusters: input.managementClusters, regions: input.regions},
+    changes,
     fault: faultOf(plan) || (then ? faultOf(then.plan) : ""),
     buy: ahead ? buyWords(ahead, plan, catalog) : "",
     usd: ahead?.money?.tco,
-    clusterFails: shortFailure(lost("management-cluster"), catalog),
-    regionFails: shortFailure(lost("region"), catalog),
-    /** Of workload clusters. */
-    apiServers: say(catalog, "layouts/api-servers", {
-      cluster: mostDown(losses, "management-cluster"),
-      region: mostDown(losses, "region")
-    }),
+    monthlyUsd: plan.cost?.eachMonth.plan,
+    clusterFailure: summarizeFailure(clusterFailure),
+    regionFailure: summarizeFailure(regionFailure),
     regionShare: worstLoss(losses, "region").clusterShare
   };
+}
+
+/** The blast radius of one failure, in workload clusters. */
+export interface FailureSummary {
+  readonly down: number;
+  readonly unmanaged: number;
+  /** The minutes until all running clusters are managed again; 0 if none lose their management. */
+  readonly recoveryMinutes: number;
+}
+
+function summarizeFailure({down, unmanaged, recoveryMinutes}: FailureRow): FailureSummary {
+  return {down: down.clusters, unmanaged: unmanaged.clusters, recoveryMinutes: recoveryMinutes.likely};
 }
 
 /** Servers or hosts where they are bought, room where hosts are there, and else machines: at the start, and in all by the day. */

@@ -1,10 +1,12 @@
 import type {PriceBookId} from "../catalog/price-books.js";
 import type {GrowthAhead} from "../growth/growth.js";
 import type {ReserveNow} from "../growth/reserve.js";
+import type {DesignZone, SliderKind} from "../plan/design-zones.js";
 import type {ScenarioInput} from "../scenario/fields.js";
+import type {SliderRange} from "../scenario/slider-range.js";
 import type {GrowthRisk} from "./growth-risk.js";
 import type {LayoutsAhead} from "./layouts-ahead.js";
-import type {FirstAnswer, Overview} from "./overview.js";
+import type {Forecast, OverviewDetails} from "./overview.js";
 import type {Risk} from "./risk.js";
 import type {Outcome, outcomeAnswer} from "./sensitivity.js";
 
@@ -21,7 +23,8 @@ export type Question =
   | {readonly about: "risk"}
   | {readonly about: "outcome"; readonly outcome: Outcome}
   | ({readonly about: "growth"} & SeenFrom)
-  | ({readonly about: "heading" | "answer" | "overview" | "layouts" | "money" | "budget"} & SeenFrom);
+  | {readonly about: "zones"; readonly kind: SliderKind; readonly range: SliderRange}
+  | ({readonly about: "forecast" | "overview" | "layouts" | "money" | "budget"} & SeenFrom);
 
 interface SeenFrom {
   readonly today: string;
@@ -36,9 +39,9 @@ export interface Answers {
   readonly risk: {readonly risk: RiskSummary; readonly problems: readonly string[]};
   readonly outcome: ReturnType<typeof outcomeAnswer>;
   readonly growth: GrowthRisk;
-  readonly heading: string | undefined;
-  readonly answer: FirstAnswer;
-  readonly overview: Overview;
+  readonly zones: readonly DesignZone[];
+  readonly forecast: Forecast;
+  readonly overview: OverviewDetails;
   readonly layouts: LayoutsAhead;
   readonly money: Pick<GrowthAhead, "money" | "payments"> & {readonly reserve: ReserveNow | undefined};
   readonly budget: number | undefined;

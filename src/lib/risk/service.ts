@@ -3,6 +3,8 @@ import type {Catalog} from "../catalog/tables.js";
 import {growthOf} from "../growth/growth.js";
 import {describeReserveNow} from "../growth/reserve.js";
 import {once} from "../model/once.js";
+import {findDesignZones} from "../plan/design-zones.js";
+import {completeScenario} from "../scenario/scenario.js";
 import type {Drawn} from "./drawn-answers.js";
 import type {Answers, Question, RiskSetting, Subject} from "./questions.js";
 
@@ -37,13 +39,11 @@ export function riskService(tables: RiskTables): RiskService {
     const catalog = await catalogFor(setting);
     if (question.about === "layouts")
       return (await import("./layouts-ahead.js")).layoutsAhead(input, catalog, question.today);
-    if (question.about === "heading")
-      return (await import("./overview.js")).earlyHeading(input, catalog, question.today);
+    if (question.about === "zones")
+      return findDesignZones(completeScenario(input, catalog), question.kind, question.range, catalog);
     const ahead = grown(input, catalog, question.today);
-    if (question.about === "answer" || question.about === "overview") {
-      const {firstAnswer, overviewOf} = await import("./overview.js"); // which other pages do not need
-      return question.about === "answer" ? firstAnswer(ahead) : overviewOf(ahead);
-    }
+    if (question.about === "forecast") return (await import("./overview.js")).summarizeForecast(ahead);
+    if (question.about === "overview") return (await import("./overview.js")).computeOverviewDetails(ahead);
     if (question.about === "money")
       return {money: ahead.money, payments: ahead.payments, reserve: describeReserveNow(ahead)};
     return (await import("./budget.js")).budgetFor(ahead, uncertainty);

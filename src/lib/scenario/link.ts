@@ -27,15 +27,10 @@ export interface FromLink extends OpenedScenario {
 }
 
 /**
- * Every link that says anything names its version, whose defaults it leaves out. The basis stands there as well: the first
- * versions read a link by it.
+ * Formats a scenario as a query that names its defaults version and leaves those defaults out. It is never empty, because an
+ * address without a query opens an example. The basis is always there, because the first versions recognize a link by it.
  */
 export function formatLink(input: ScenarioInput, catalog: Catalog): string {
-  return Object.keys(changedFields(input, catalog)).length ? formatStoredLink(input, catalog) : "";
-}
-
-/** The same for what is kept: a scenario that is all defaults keeps them too. */
-export function formatStoredLink(input: ScenarioInput, catalog: Catalog): string {
   const changed = {basis: fields.basis.default, ...changedFields(input, catalog)};
   const parameters = fieldKeys.flatMap((key) =>
     changed[key] === undefined ? [] : `${key}=${encode(fieldText(key, changed))}`

@@ -42,6 +42,11 @@ export const tierOf = once(({catalog, input}: Context): FleetTier => {
   };
 });
 
+/** Returns the scale tier of a fleet: the larger of its tier by clusters and its tier by machines. */
+export function findScaleTier({clusters, machines}: Pick<Scenario, "clusters" | "machines">, catalog: Catalog): TierId {
+  return tierFor(clusters, machines, catalog).id;
+}
+
 function tierFor(clusters: number, machines: number, catalog: Catalog): Tier {
   return larger(tierByClusters(clusters, catalog), tierByMachines(machines, catalog));
 }

@@ -49,6 +49,12 @@ export function formatShort(value: number): string {
   return formatNumber(Math.abs(value) < 10 ? value : toThreeDigits(value)); // 0.3348 rounded twice would be 0.34
 }
 
+/** Formats a change with its sign, such as "+600" or "−4.5". Returns "" if it rounds to zero. */
+export function formatDelta(change: number): string {
+  const size = formatNumber(Math.abs(change));
+  return size === "0" ? "" : `${change > 0 ? "+" : "−"}${size}`;
+}
+
 /** "1 cluster", "300 clusters". */
 export function formatCount(count: number, noun: string): string {
   return `${formatNumber(count)} ${count === 1 ? noun.replace(/s$/, "") : noun}`;

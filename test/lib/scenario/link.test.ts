@@ -2,7 +2,6 @@ import fc from "fast-check";
 import {expect, test} from "vitest";
 import {
   formatLink,
-  formatStoredLink,
   pageParametersOf,
   parseLink,
   parseStoredLink
@@ -81,7 +80,7 @@ test("parseStoredLink(query) means what the version that wrote it took", () => {
   expect(stored("?clusters=60&basis=demand")).toEqual({clusters: 60, basis: "demand", purchaseMonths: 3});
   expect(stored("?clusters=60&provider=azure&v=4"), "no servers to buy").toEqual({clusters: 60, provider: "azure"});
   expect(stored("?provider=metal3&v=6")).toEqual({provider: "metal3", startsOnDelivery: false});
-  expect(stored(formatStoredLink({}, catalog))).toEqual({basis: "demand"});
+  expect(stored(formatLink({}, catalog))).toEqual({basis: "demand"});
 });
 
 test("parseStoredLink(query of version 2 or 3) offers what a link offers, and says for which days that holds", () => {

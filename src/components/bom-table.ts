@@ -1,0 +1,238 @@
+/** The BOM table with its deltas from the baseline, and the button that exports it. The Overview and the BOM page share both. */
+
+import {ADDED_PURCHASE_ID, type Bom, type CostKey} from "../lib/bom/bom.js";
+import {diskPath} from "../lib/bom/explain.js";
+import {type BomGroup, type BomTotals, describeSizes, type Grouping, groupBom, sumLines} from "../lib/bom/groups.js";
+import {hasKnownHosts} from "../lib/cost/own-hosts.js";
+import {bomCsv} from "../lib/export/bom.js";
+import {serversWords} from "../lib/plan/headline.js";
+import type {Forecast} from "../lib/risk/overview.js";
+import {type Currency, formatAmount} from "../lib/text/currency.js";
+import {formatNumber} from "../lib/text/format.js";
+import {delta, moneyDelta} from "./delta.js";
+import {button, type Child, deferred, el, segmentedControl} from "./dom.js";
+import {forecastOf} from "./draws.js";
+import {fileName, save} from "./files.js";
+import {type Background, bomOf, type LivePlan} from "./live-plan.js";
+import {number, scrolling} from "./table.js";
+
+export interface BomView {
+  readonly live: LivePlan;
+  readonly baseline: LivePlan;
+  readonly forecast?: Background<Forecast> | undefined;
+  readonly baselineForecast?: Background<Forecast> | undefined;
+}
+
+/** Whether the first order may have more hardware than today's plan, which only the forecast can tell. */
+export function mayAddPurchase({plan}: LivePlan): boolean {
+  return Boolean(plan.cost?.hosts.length) || hasKnownHosts(plan.scenario);
+}
+
+/** Returns the BOM and the baseline's BOM as they are on screen. */
+export function bomsOf({live, baseline, forecast, baselineForecast}: BomView): {bom: Bom; before: Bom} {
+  const added = (plan: LivePlan, from?: Background<Forecast>) =>
+    mayAddPurchase(plan) ? from?.value.addedPurchase : undefined;
+  const bom = bomOf(live, live.currency, added(live, forecast));
+  const isBaseline = baseline.input === live.input;
+  return {bom, before: isBaseline ? bom : bomOf(baseline, live.currency, added(baseline, baselineForecast))};
+}
+
+export function exportBomButton(live: LivePlan, text = "Export BOM (CSV)", className = "primary"): HTMLElement {
+  const exportBom = async () => {
+    const added = mayAddPurchase(live) ? (await forecastOf(live.input)).addedPurchase : undefined;
+    save(fileName("bom", live.plan.scenario, "csv"), bomCsv(bomOf(live, live.currency, added)), "text/csv");
+  };
+  return button(text, exportBom, className);
+}
+
+const groupingNames: Readonly<Record<Grouping, string>> = {tier: "By tier", region: "By region", line: "All lines"};
+
+/** The choice outlives the table, which is rebuilt on every change. */
+let grouping: Grouping = "tier";
+
+/** @param actions further controls for the heading row */
+export function bomSection(view: BomView, title: string, actions?: Child): HTMLElement {
+  const root = el("div", "");
+  const render = () => {
+    const select = (next: Grouping) => {
+      grouping = next;
+      render();
+    };
+    const controls = el("span", "actions", segmentedControl("Group the BOM", groupingNames, grouping, select), actions);
+    root.replaceChildren(
+      el("div", "section-head", el("h2", "", title), controls),
+      bomTable(view, grouping),
+      footnote(view)
+    );
+  };
+  render();
+  return root;
+}
+
+interface NumberColumn {
+  readonly key: keyof BomTotals;
+  readonly heading: string;
+  /** Hidden on a phone. */
+  readonly isOptional?: boolean;
+  /** Returns the explanation path for the lines that meet a condition, or for all lines. */
+  readonly path: (condition: string) => string;
+}
+
+const boughtPath = (key: string) => (condition: string) => `bought.${condition || "totals"}.${key}.plan`;
+const costPath = (ofLines: string, ofPlan: string) => (condition: string) =>
+  condition ? `cost.byLine.${condition}.${ofLines}.plan` : `cost.${ofPlan}.plan`;
+
+const hardwareColumns: readonly NumberColumn[] = [
+  {key: "vms", heading: "VMs", path: boughtPath("instances")},
+  {key: "vcpu", heading: "vCPU", path: boughtPath("vcpu")},
+  {key: "memoryGiB", heading: "RAM (GiB)", isOptional: true, path: boughtPath("memoryGiB")},
+  {key: "diskGiB", heading: "Disk (GiB)", isOptional: true, path: diskPath},
+  {
+    key: "objectTB",
+    heading: "Object storage (TB)",
+    isOptional: true,
+    path: (condition) => (condition ? `bill.${condition}.objectTB.plan` : "totals.objectTB.plan")
+  }
+];
+
+const costColumns: readonly (NumberColumn & {readonly key: CostKey})[] = [
+  {key: "upfront", heading: "Upfront", isOptional: true, path: costPath("atStart", "upfront")},
+  {key: "monthly", heading: "Monthly", path: costPath("eachMonth", "eachMonth")},
+  {key: "amortized", heading: "Amortized monthly", isOptional: true, path: costPath("month", "month")}
+];
+
+const noTotals = sumLines([]);
+
+export function bomTable(view: BomView, by: Grouping): HTMLElement {
+  const {live, forecast} = view;
+  const {bom, before} = bomsOf(view);
+  const [total, totalBefore] = [sumLines(bom.lines), sumLines(before.lines)];
+  const isUsed = ({key}: NumberColumn) => key === "monthly" || total[key] > 0 || totalBefore[key] > 0;
+  const [hardware, costs] = [hardwareColumns.filter(isUsed), costColumns.filter(isUsed)];
+  const hasAddedPurchase = bom.lines.some(({id}) => id === ADDED_PURCHASE_ID);
+  const isForecastCurrent = forecast?.input === live.input;
+
+  /** @param condition selects the lines that explain the figures; `undefined` if nothing explains them */
+  const cells = (values: BomTotals, baseline: BomTotals, condition: string | undefined, targets: Child) => {
+    const cell = (column: NumberColumn, currency?: Currency) => {
+      const isExplained = condition !== undefined && !(column.key === "upfront" && !condition && hasAddedPurchase);
+      const path = isExplained ? column.path(condition) : "";
+      return numberCell(values[column.key], baseline[column.key], path, column, currency);
+    };
+    return [hardware.map((column) => cell(column)), targets, costs.map((column) => cell(column, bom.currency))];
+  };
+
+  const groups = groupBom(bom, by);
+  const groupsBefore = new Map(groupBom(before, by).map((group) => [group.key, group]));
+  const rows = groups.map((group) => {
+    const figures = cells(
+      group,
+      groupsBefore.get(group.key) ?? noTotals,
+      group.condition || undefined,
+      targetCells(group)
+    );
+    const row = el("tr", "", labelCells(group, by), figures);
+    return group.key === ADDED_PURCHASE_ID ? deferred(row, isForecastCurrent) : row;
+  });
+  const removedRows = [...groupsBefore.values()].flatMap((group) => {
+    if (groups.some(({key}) => key === group.key)) return [];
+    const labels = labelCells(group, by, ["Removed"]);
+    return el("tr", "removed", labels, cells(noTotals, group, undefined, emptyCells(2)));
+  });
+
+  const heading = ({heading, isOptional}: NumberColumn) =>
+    el("th", {scope: "col", class: `figure${isOptional ? " optional" : ""}`}, heading);
+  const head = el(
+    "tr",
+    "",
+    el("th", {scope: "col"}, by === "region" ? "Region" : "Tier"),
+    el("th", {scope: "col", class: "optional"}, by === "region" ? "Contents" : "Specification"),
+    hardware.map(heading),
+    ["Min. IOPS", "p99 write latency"].map((text) => el("th", {scope: "col", class: "numeric optional"}, text)),
+    costs.map(heading)
+  );
+  const totalLabel = el("th", {scope: "row"}, "Total");
+  const totalNote = el("td", "optional", hasAddedPurchase ? "First order" : "Required today");
+  const totalRow = el("tr", "", totalLabel, totalNote, cells(total, totalBefore, "", emptyCells(2)));
+  const reserve = forecast && reserveRow(forecast.value, hardware.length + costs.length + 4);
+
+  const table = el(
+    "table",
+    "",
+    el("thead", "", head),
+    el("tbody", "", rows, removedRows),
+    el("tfoot", "", totalRow, reserve && deferred(reserve, isForecastCurrent))
+  );
+  return scrolling(el("div", {class: "table bom", role: "region", "aria-label": "Bill of materials"}, table));
+}
+
+function numberCell(
+  value: number,
+  baseline: number,
+  path: string,
+  column: NumberColumn,
+  currency?: Currency
+): HTMLElement {
+  const write = currency ? (amount: number) => formatAmount(amount, currency) : formatNumber;
+  const figure = value === 0 ? "–" : path ? number(value, path, write) : write(value);
+  const change = currency ? moneyDelta(value, baseline, currency) : delta(value, baseline);
+  return el("td", `figure${column.isOptional ? " optional" : ""}`, figure, change);
+}
+
+function labelCells(group: BomGroup, by: Grouping, details = describeGroup(group, by)): HTMLElement[] {
+  const [line] = group.lines;
+  const place = by === "line" && line?.tier && [line.region, line.managementCluster].filter(Boolean).join(", ");
+  const swatch = group.tier && el("i", `swatch tier-${group.tier}`);
+  return [
+    el(
+      "th",
+      {scope: "row"},
+      swatch,
+      group.name,
+      place && el("small", "", place),
+      el("small", "phone-only", details.join("; "))
+    ),
+    el(
+      "td",
+      "optional",
+      details.map((text) => el("div", "", text))
+    )
+  ];
+}
+
+function describeGroup({lines, condition}: BomGroup, by: Grouping): string[] {
+  if (!condition) return [];
+  if (by !== "region") return describeSizes(lines);
+  const clusters = new Set(lines.map(({managementCluster}) => managementCluster).filter(Boolean)).size;
+  return [clusters ? `${clusters} management cluster${clusters === 1 ? "" : "s"}` : "Shared services"];
+}
+
+function targetCells({lines, iops, latencyMs}: BomGroup): HTMLElement[] {
+  const cell = (key: "iops" | "latencyMs", value: number | undefined, write: (value: number) => string) => {
+    const line = lines.find((candidate) => candidate[key] === value);
+    return el("td", "numeric optional", number(value, `bill.${line?.id}.${key}`, write));
+  };
+  return [cell("iops", iops, formatNumber), cell("latencyMs", latencyMs, (ms) => `≤ ${formatNumber(ms)} ms`)];
+}
+
+function emptyCells(count: number): HTMLElement[] {
+  return Array.from({length: count}, () => el("td", "optional"));
+}
+
+function reserveRow({reserve}: Forecast, columns: number): HTMLElement | undefined {
+  if (!reserve) return undefined;
+  const text = `Reserve now (covers growth to ${reserve.until}): ${reserve.hardware}`;
+  return el("tr", "reserve", el("td", {colspan: String(columns)}, text));
+}
+
+function footnote({live: {plan, catalog}}: BomView): HTMLElement {
+  const {bought, cost} = plan;
+  const servers = bought && cost && serversWords(bought, cost, catalog);
+  return el(
+    "p",
+    "footnote",
+    servers && [el("b", "", servers), " The VMs run on these servers, and server cost is allocated to the tiers. "],
+    "IOPS and latency are the strictest per-disk targets in each row. ",
+    "Amortized monthly adds hardware and prepayments, spread over their term."
+  );
+}

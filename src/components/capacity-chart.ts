@@ -1,0 +1,187 @@
+/** The chart of the fleet's forecast against its capacity, and the action plan whose numbers are on its time axis. */
+
+import * as Plot from "@observablehq/plot";
+import {max, min} from "d3-array";
+import {dateText, shortMonthText} from "../lib/growth/dates.js";
+import {type Action, whenWords} from "../lib/growth/outlook.js";
+import type {Forecast} from "../lib/risk/overview.js";
+import {type Currency, convertAmounts} from "../lib/text/currency.js";
+import {formatCount, formatNumber} from "../lib/text/format.js";
+import {toSentenceCase} from "../lib/text/sentence-case.js";
+import {chart} from "./chart.js";
+import {el} from "./dom.js";
+import {siteRoot} from "./explain.js";
+import {firstFew} from "./table.js";
+import {today} from "./today.js";
+
+export type CapacityForecast = Pick<Forecast, "enough" | "months" | "shortages" | "actions">;
+
+type Month = Forecast["months"][number];
+
+/** The actions that are listed before the "Show all" button, and numbered on the chart. */
+const FIRST_ACTIONS = 5;
+/** Capacity beyond this multiple of the fleet would flatten its line, and is given in words. */
+const MAX_CAPACITY_RATIO = 4;
+const margins = {marginLeft: 46, marginRight: 46, marginTop: 26, marginBottom: 48};
+/** The width of an action's number and of a capacity label, in pixels. */
+const [MARKER_WIDTH, LABEL_WIDTH] = [27, 44];
+
+const day = (date: string) => new Date(`${date}T00:00:00Z`);
+
+/** @param baseline drawn as a dashed line if its forecast differs */
+export function capacityChart(forecast: CapacityForecast, baseline?: Pick<Forecast, "months">): HTMLElement {
+  const {enough, months, shortages} = forecast;
+  const [first, last] = [months[0], months.at(-1)];
+  if (!first || !last) return el("div", {hidden: ""});
+
+  const isSame = baseline?.months.every(({clusters}, index) => clusters === months[index]?.clusters) ?? true;
+  const before = isSame ? [] : (baseline?.months ?? []).filter(({date}) => date >= first.date && date <= last.date);
+  const description = [
+    `The fleet goes from ${formatCount(first.clusters, "clusters")} to ${formatNumber(last.clusters)} in ${dateText(last.date)}.`,
+    ...(shortages.length || enough === null ? [] : [`Capacity is ${formatCount(enough, "clusters")}.`]),
+    ...shortages.map(
+      ({date, clusters, lack}) =>
+        `The fleet exceeds the capacity of ${formatCount(clusters, "clusters")} in ${dateText(date)}: ${lack}.`
+    )
+  ];
+
+  const figure = chart("Capacity vs. forecast", (width) => plotOptions(forecast, before, width), description.join(" "));
+  const key = (name: string, className: string) => el("span", "", el("i", className), name);
+  const hasLeadTime = forecast.actions.some(({date, neededBy}) => neededBy > date && neededBy > first.date);
+  figure.append(
+    el(
+      "p",
+      "legend",
+      key("Capacity", "line capacity"),
+      key("Forecast", "line"),
+      before.length > 0 && key("Baseline forecast", "line dashed"),
+      hasLeadTime && key("Lead time", "lead-time")
+    )
+  );
+  return figure;
+}
+
+function plotOptions(forecast: CapacityForecast, baseline: readonly Month[], width: number): Plot.PlotOptions {
+  const {enough, months, shortages, actions} = forecast;
+  const [first, last] = [months[0], months.at(-1)] as [Month, Month];
+
+  const fleets = [...months, ...baseline].map(({clusters}) => clusters);
+  const largest = max(fleets) ?? 1;
+  const capacity = max(months, ({room}) => room ?? Number.POSITIVE_INFINITY) ?? 0;
+  const top = Math.max(1.05 * largest, Math.min(MAX_CAPACITY_RATIO * largest, 1.03 * capacity));
+  const lowest = min([...fleets, enough ?? top]) ?? 0;
+  const bottom = Math.max(0, lowest - 0.15 * (top - lowest));
+
+  // A month in which capacity steps up has two points.
+  const points = months.flatMap(({date, clusters, room}, index) => {
+    const before = index ? (shortages.find((shortage) => shortage.date === date)?.clusters ?? room) : enough;
+    return [before, room].map((level) => ({date, clusters, room: Math.min(top, level ?? top)}));
+  });
+
+  const x = ({date}: {readonly date: string}) => day(date < first.date ? first.date : date);
+  const span = width - margins.marginLeft - margins.marginRight;
+  const pixelOf = (item: {readonly date: string}) => (span * (+x(item) - +x(first))) / (+x(last) - +x(first) || 1);
+  const levels = months.filter(({room}, index) => room !== months[index - 1]?.room);
+  const labeledLevels = clusterByDistance(levels, pixelOf, LABEL_WIDTH).flatMap(([level]) => level ?? []);
+
+  const shown = actions.slice(0, actions.length > FIRST_ACTIONS + 2 ? FIRST_ACTIONS : undefined);
+  const markers = clusterByDistance(shown, pixelOf, MARKER_WIDTH).map((group) => {
+    const ends = new Set([group[0], group.at(-1)].map((action) => shown.indexOf(action as Action) + 1));
+    return {date: group[0]?.date ?? "", text: [...ends].join("–")};
+  });
+  const lane = {y: bottom, dy: 14};
+  const label = {x, textAnchor: "start", fontWeight: 600, stroke: "var(--bg)", fill: "currentColor"} as const;
+
+  return {
+    width,
+    height: 250,
+    ...margins,
+    x: {
+      type: "utc",
+      domain: [x(first), x(last)],
+      label: null,
+      ticks: width / 160,
+      tickSize: 0,
+      tickPadding: 32,
+      tickFormat: (date: Date) => shortMonthText(date.toISOString())
+    },
+    y: {
+      domain: [bottom, top],
+      grid: true,
+      label: "Clusters",
+      labelArrow: false,
+      ticks: 4,
+      tickSize: 0,
+      tickFormat: formatNumber
+    },
+    r: {type: "identity"},
+    marks: [
+      Plot.areaY(points, {x, y1: "clusters", y2: ({clusters, room}) => Math.max(clusters, room), fill: "var(--room)"}),
+      Plot.ruleX(shortages, {x, y1: bottom, y2: "clusters", stroke: "var(--warm)", strokeOpacity: 0.45}),
+      Plot.lineY(baseline, {x, y: "clusters", stroke: "var(--edge)", strokeDasharray: "4 3"}),
+      Plot.lineY(points, {x, y: ({room}) => (room < top ? room : undefined)}),
+      Plot.lineY(points, {x, y: "clusters", stroke: "var(--accent)", strokeWidth: 2.5}),
+      Plot.dot(shortages, {x, y: "clusters", r: 3.5, stroke: "var(--warm)", fill: "var(--bg)"}),
+      Plot.text(labeledLevels, {
+        ...label,
+        y: ({room}) => Math.min(top, room ?? top),
+        dx: 4,
+        dy: -8,
+        text: ({room}) => (room === null ? "No capacity limit" : `${formatNumber(room)}${room > top ? " ↑" : ""}`)
+      }),
+      Plot.text([last], {
+        ...label,
+        y: "clusters",
+        dx: 5,
+        fill: "var(--accent)",
+        text: ({clusters}) => formatNumber(clusters)
+      }),
+      Plot.ruleY(shown, {
+        ...lane,
+        x1: x,
+        x2: ({neededBy}) => x({date: neededBy}),
+        stroke: "var(--accent)",
+        strokeOpacity: 0.35,
+        strokeWidth: 5
+      }),
+      Plot.dot(markers, {...lane, x, r: ({text}) => (text.length > 1 ? 12 : 9), fill: "var(--accent)"}),
+      Plot.text(markers, {...lane, x, text: "text", fill: "var(--bg)", fontSize: 11, fontWeight: 700})
+    ]
+  };
+}
+
+/** Splits items that are in time order into groups that lie within some pixels of their first item. */
+function clusterByDistance<Item>(items: readonly Item[], pixelOf: (item: Item) => number, pixels: number): Item[][] {
+  const groups: Item[][] = [];
+  for (const item of items) {
+    const [first] = groups.at(-1) ?? [];
+    if (first && pixelOf(item) - pixelOf(first) < pixels) groups.at(-1)?.push(item);
+    else groups.push([item]);
+  }
+  return groups;
+}
+
+/** The page with the details of each kind of action. */
+const actionPages: Readonly<Record<Action["kind"], string>> = {
+  order: "bill",
+  reserve: "bill",
+  flags: "configuration",
+  version: "configuration",
+  quota: "limits",
+  limit: "limits",
+  "management-clusters": "configuration"
+};
+
+/** Lists what to do and when, the next action first. */
+export function actionList(actions: readonly Action[], currency: Currency): HTMLElement {
+  const items = actions.map((action) =>
+    el(
+      "li",
+      "",
+      el("b", "", `${whenWords(action, today())}: `),
+      el("a", {href: `${siteRoot()}pages/${actionPages[action.kind]}.html`}, convertAmounts(action.what, currency)),
+      el("small", "", convertAmounts(toSentenceCase(action.why).replace(/\.?$/, "."), currency))
+    )
+  );
+  return el("div", "", el("ol", {class: "do", "aria-label": "Action plan"}, items), firstFew(items, FIRST_ACTIONS));
+}

@@ -1,0 +1,59 @@
+/** Small DOM builders. `el` is several times faster than an htl template, which matters for what is rebuilt on every frame. */
+
+export type Child = Node | string | false | undefined | readonly Child[];
+
+/** Creates an element. A string as the second argument is its class. */
+export function el<Tag extends keyof HTMLElementTagNameMap>(
+  tag: Tag,
+  attributes: string | Readonly<Record<string, string | false | undefined>>,
+  ...children: readonly Child[]
+): HTMLElementTagNameMap[Tag] {
+  const element = document.createElement(tag);
+  if (typeof attributes !== "string") {
+    for (const [name, value] of Object.entries(attributes))
+      if (typeof value === "string") element.setAttribute(name, value);
+  } else if (attributes) element.className = attributes;
+  appendChildren(element, children);
+  return element;
+}
+
+function appendChildren(parent: Element, children: readonly Child[]): void {
+  for (const child of children) {
+    if (Array.isArray(child)) appendChildren(parent, child);
+    else if (child) parent.append(child as Node | string);
+  }
+}
+
+export function button(text: Child, onClick: () => void, className = ""): HTMLButtonElement {
+  const element = el("button", {type: "button", class: className || undefined}, text);
+  element.addEventListener("click", onClick);
+  return element;
+}
+
+/** Creates a row of buttons of which one is pressed. */
+export function segmentedControl<Id extends string>(
+  label: string,
+  options: Readonly<Partial<Record<Id, string>>>,
+  selected: string | undefined,
+  onSelect: (id: Id) => void
+): HTMLElement {
+  const buttons = (Object.entries(options) as [Id, string][]).map(([id, text]) =>
+    Object.assign(
+      button(text, () => onSelect(id)),
+      {ariaPressed: String(id === selected), value: id}
+    )
+  );
+  return el("span", {class: "segmented", role: "group", "aria-label": label}, buttons);
+}
+
+/** Marks an element as computed in the background. It is dimmed from the next input until its cell replaces it. */
+export function deferred<Marked extends Element>(element: Marked, isCurrent = true): Marked {
+  element.setAttribute("data-deferred", "");
+  if (!isCurrent) element.ariaBusy = "true";
+  return element;
+}
+
+/** Dims every deferred element, because the scenario has changed. */
+export function markDeferredStale(): void {
+  for (const element of document.querySelectorAll("[data-deferred]:not([aria-busy=true])")) element.ariaBusy = "true";
+}

@@ -1,0 +1,261 @@
+/** The architecture diagram, which is also the control panel for the optional tiers and the sizing method. */
+
+import {
+  type Architecture,
+  type BlastRadius,
+  buildArchitecture,
+  type ClusterCard,
+  cardTitle,
+  findBlastRadius,
+  type RegionBox
+} from "../../lib/bom/architecture.js";
+import {type Bom, type BomLine, type TierId, tierName} from "../../lib/bom/bom.js";
+import {describeSizes, sumLines} from "../../lib/bom/groups.js";
+import {describeSwitch, type OptionalTierId, optionalTierIds} from "../../lib/bom/switches.js";
+import type {OverviewDetails} from "../../lib/risk/overview.js";
+import {convertAmounts, formatAmount} from "../../lib/text/currency.js";
+import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
+import {delta} from "../delta.js";
+import {button, type Child, deferred, el, segmentedControl} from "../dom.js";
+import {fileName, save} from "../files.js";
+import {type Background, bomOf, type LivePlan} from "../live-plan.js";
+import {change} from "../scenario.js";
+
+interface Diagram {
+  readonly live: LivePlan;
+  readonly bom: Bom;
+  readonly before: Bom;
+  readonly details: Background<OverviewDetails> | undefined;
+  readonly blastRadius: BlastRadius | undefined;
+  readonly onSelectRegion: (name: string) => void;
+}
+
+/** The region whose failure is shown. The choice outlives the diagram, which is rebuilt on every change. */
+let failedRegion: string | undefined;
+
+/** A pool with more VMs than this is drawn as a bar with a count. */
+const MAX_SQUARES = 24;
+
+const clusterTiers: readonly TierId[] = [
+  "control-plane",
+  "etcd",
+  "observability",
+  "controllers",
+  "platform",
+  "hosted-control-planes"
+];
+
+export function architectureSection(
+  live: LivePlan,
+  baseline: LivePlan,
+  details?: Background<OverviewDetails>
+): HTMLElement {
+  const bom = bomOf(live, live.currency);
+  const before = bomOf(baseline, live.currency);
+  const architecture = buildArchitecture(live.plan, bom);
+  const root = el("div", "architecture");
+
+  function onSelectRegion(name: string): void {
+    failedRegion = failedRegion === name ? undefined : name;
+    render();
+  }
+
+  function render(): void {
+    const blastRadius = failedRegion === undefined ? undefined : findBlastRadius(failedRegion, live.plan, live.catalog);
+    const diagram = {live, bom, before, details, blastRadius, onSelectRegion};
+    const regions = architecture.regions.map((region) => regionBox(region, diagram));
+    root.replaceChildren(
+      heading(live, architecture),
+      globalTier(architecture, diagram),
+      el("div", `regions${architecture.global.length ? " connected" : ""}`, regions),
+      el("p", {class: "blast-radius", role: "status"}, describeBlastRadius(blastRadius)),
+      el(
+        "div",
+        "pools",
+        clusterTiers.map((tier) => poolLegend(tier, diagram))
+      )
+    );
+  }
+
+  render();
+  return root;
+}
+
+function heading({plan}: LivePlan, architecture: Architecture): HTMLElement {
+  const {basis} = plan.scenario;
+  const methods = {demand: "Calculated", guide: "Guide"};
+  const sizeBy = segmentedControl("Size by", methods, basis, (next) => change({basis: next}));
+  const download = async () => {
+    const {architectureSvg} = await import("../../lib/export/architecture-svg.js");
+    save(fileName("architecture", plan.scenario, "svg"), architectureSvg(architecture, plan), "image/svg+xml");
+  };
+  const svg = Object.assign(button("Download SVG", download), {ariaLabel: "Download SVG: architecture"});
+  const actions = el("span", "actions", el("small", "", "Size by"), sizeBy, svg);
+  return el("div", "section-head", el("h2", "", "Architecture"), el("small", "", "One square is one VM"), actions);
+}
+
+function globalTier({global, globalRegion}: Architecture, diagram: Diagram): HTMLElement {
+  const {before, live, blastRadius} = diagram;
+  const linesOf = (tier: TierId) => diagram.bom.lines.filter((line) => line.tier === tier);
+
+  const card = (tier: TierId, contents: (lines: readonly BomLine[]) => Child) => {
+    const lines = linesOf(tier);
+    const title = el("p", "", el("b", "", tierName(tier)), isOptional(tier) && tierSwitch(tier, diagram));
+    return el(
+      "div",
+      `card${lines.length ? "" : " off"}`,
+      title,
+      lines.length > 0 && contents(lines),
+      priceNote(tier, diagram)
+    );
+  };
+  const vms = (lines: readonly BomLine[]) => {
+    const linesBefore = before.lines.filter(({tier}) => tier === lines[0]?.tier);
+    return [squares(lines), el("small", "", summary(lines, linesBefore))];
+  };
+  const storage = (lines: readonly BomLine[]) => {
+    const {objectTB} = sumLines(lines);
+    const retention = ` · ${formatNumber(live.plan.scenario.objectRetentionDays)}-day retention`;
+    const size = [`${formatNumber(objectTB)} TB `, delta(objectTB, sumLines(before.lines).objectTB), retention];
+    return [el("div", "storage tier-object-storage"), el("small", "", size)];
+  };
+
+  const place = global.length > 0 && el("small", "", ` hosted in ${globalRegion}`);
+  const state = blastRadius?.losesGlobalTier && statusTag("down");
+  return el(
+    "div",
+    `zone global${state ? " down" : ""}`,
+    el("p", "", el("span", "", el("b", "", "Global tier"), place), state),
+    el("div", "cards", card("fleet", vms), card("thanos", vms), card("object-storage", storage))
+  );
+}
+
+function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
+  const {name, cards, shared, lines, managedFrom} = region;
+  const {blastRadius, before, onSelectRegion} = diagram;
+  const isDown = blastRadius?.region === name;
+  const state = isDown ? "down" : blastRadius?.dependentRegions.includes(name) ? "unmanaged" : undefined;
+
+  const title = el("button", {type: "button", class: "region-name", "aria-pressed": String(isDown)}, name);
+  title.ariaLabel = `${name}: show blast radius`;
+  const linesBefore = before.lines.filter((line) => line.region === name);
+  const totals = state ? statusTag(state) : lines.length > 0 && el("small", "", summary(lines, linesBefore));
+  const remote = managedFrom !== name && el("div", "card off", el("small", "", `Managed from ${managedFrom}`));
+  const fleet = `${formatCount(region.workloadClusters, "clusters")}, ${formatCount(region.machines, "machines")}`;
+
+  const box = el(
+    "div",
+    `zone region ${state ?? ""}`,
+    el("p", "", title, totals),
+    cards.map((card) => clusterCard(card, diagram)),
+    shared.length > 0 && el("div", "card", el("p", "", el("b", "", "Regional services")), squares(shared)),
+    remote,
+    el("small", "fleet", fleet)
+  );
+  box.addEventListener("click", () => onSelectRegion(name));
+  return box;
+}
+
+function clusterCard(card: ClusterCard, {before}: Diagram): HTMLElement {
+  const {ids, pools, environment, workloadClusters} = card;
+  const added = ids.filter((id) => !before.lines.some(({managementCluster}) => managementCluster === id)).length;
+  const isGroup = ids.length > 1;
+  const title = el(
+    "p",
+    "",
+    el("b", {title: "Management cluster"}, cardTitle(card)),
+    isGroup && el("b", "", `× ${ids.length}`),
+    added > 0 && el("span", "tag", isGroup ? `${added} new` : "new"),
+    el("small", "", environment && `${environment}: `, formatCount(workloadClusters, "clusters"), isGroup && " each")
+  );
+  const managed = pools.some(({item}) => item === "Managed service") && el("small", "", "Managed control plane");
+  return el("div", `card${added ? " new" : ""}`, title, squares(pools), managed);
+}
+
+function squares(lines: readonly BomLine[]): HTMLElement {
+  const pools = lines.map((line) => {
+    if (!line.quantity) return undefined;
+    const label = `${line.component}: ${describeSizes([line]).join()}`;
+    const isBar = line.quantity > MAX_SQUARES;
+    const marks = isBar
+      ? [el("i", "many"), `× ${formatNumber(line.quantity)}`]
+      : Array.from({length: line.quantity}, () => el("i", ""));
+    return el("span", {class: `tier-${line.tier}`, title: label, role: "img", "aria-label": label}, marks);
+  });
+  return el("div", "squares", pools);
+}
+
+function summary(lines: readonly BomLine[], linesBefore: readonly BomLine[]): Child {
+  const {vms, vcpu} = sumLines(lines);
+  const before = sumLines(linesBefore);
+  return [
+    `${formatCount(vms, "VMs")} `,
+    delta(vms, before.vms),
+    ` · ${formatNumber(vcpu)} vCPU `,
+    delta(vcpu, before.vcpu)
+  ];
+}
+
+function poolLegend(tier: TierId, diagram: Diagram): HTMLElement | undefined {
+  const lines = diagram.bom.lines.filter((line) => line.tier === tier);
+  const [first] = lines;
+  if (!first && !isOptional(tier)) return undefined;
+
+  const title = el(
+    "p",
+    "",
+    el("i", `swatch tier-${tier}`),
+    tierName(tier),
+    isOptional(tier) && tierSwitch(tier, diagram)
+  );
+  const sizes = [...new Set(lines.flatMap((line) => describeSizes([line])))];
+  const size = sizes.length > 1 ? `${sizes[0]} and others` : sizes[0];
+  return el("div", first ? "" : "off", title, size && el("small", "", size), priceNote(tier, diagram));
+}
+
+const isOptional = (tier: TierId): tier is OptionalTierId => optionalTierIds.some((id) => id === tier);
+
+function tierSwitch(tier: OptionalTierId, {live, bom}: Diagram): HTMLElement {
+  const {isOn, changes, lockedBecause} = describeSwitch(tier, live.plan, bom);
+  const element = button("", () => change(changes), "switch");
+  return Object.assign(element, {
+    role: "switch",
+    ariaChecked: String(isOn),
+    ariaLabel: tierName(tier),
+    disabled: Boolean(lockedBecause),
+    title: lockedBecause
+  });
+}
+
+/** Shows what a tier costs if it is on, and what it would add if it is off. */
+function priceNote(tier: TierId, {live, bom, details}: Diagram): HTMLElement {
+  const lines = bom.lines.filter((line) => line.tier === tier);
+  if (lines.length) {
+    const {monthly, upfront} = sumLines(lines);
+    const once = upfront ? `, ${formatAmount(upfront, bom.currency)} upfront` : "";
+    return el("small", "", `${formatAmount(monthly, bom.currency)}/month${once}`);
+  }
+  if (!isOptional(tier)) return el("small", "", "Added with Thanos");
+
+  const {lockedBecause} = describeSwitch(tier, live.plan, bom);
+  if (lockedBecause) return el("small", "", lockedBecause);
+  const price = details?.value.tierPrices[tier];
+  const note = el("small", "", price ? `If added: ${convertAmounts(price, bom.currency)}` : "Not included");
+  return deferred(note, details?.input === live.input);
+}
+
+function statusTag(state: "down" | "unmanaged"): HTMLElement {
+  return el("span", `tag ${state}`, state === "down" ? "Down" : "Unmanaged");
+}
+
+function describeBlastRadius(blastRadius: BlastRadius | undefined): Child {
+  if (!blastRadius) return el("small", "", "Click a region to see its blast radius.");
+  const {region, down, unmanaged, share, losesGlobalTier} = blastRadius;
+  return [
+    el("b", "", `If ${region} fails: `),
+    `${formatCount(down, "clusters")} down`,
+    unmanaged > 0 && `, ${formatNumber(unmanaged)} running but unmanaged`,
+    ` (${formatPercent(share)} of the fleet).`,
+    losesGlobalTier && " The global tier is also down."
+  ];
+}

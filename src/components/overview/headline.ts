@@ -1,0 +1,18 @@
+/** The sentence below the Overview's heading: what sets the design, and how the other sizing method compares. */
+
+import {describeConstraint, describeOtherSizing, describeProblem} from "../../lib/plan/summary.js";
+import {button, el} from "../dom.js";
+import type {LivePlan} from "../live-plan.js";
+import {change} from "../scenario.js";
+
+export function leadParagraph({plan, catalog}: LivePlan): HTMLElement {
+  const isGuide = plan.scenario.basis === "guide";
+  const problem = describeProblem(plan, catalog);
+  const showOther = button(
+    isGuide ? "Show the calculated design" : "Show the guide's design",
+    () => change({basis: isGuide ? "demand" : "guide"}),
+    "text-link"
+  );
+  const constraint = problem ? el("b", "warning", problem) : describeConstraint(plan);
+  return el("span", "", constraint, ` ${describeOtherSizing(plan, catalog)} `, showOther);
+}

@@ -1,0 +1,131 @@
+/** The Overview's key figures. Those from one plan are live; the runway and the TCO come from the forecast. */
+
+import {sumLines} from "../../lib/bom/groups.js";
+import {tcoLabel} from "../../lib/cost/cost.js";
+import {monthsUntil, shortMonthText} from "../../lib/growth/dates.js";
+import {roundDepreciation} from "../../lib/growth/money.js";
+import type {Plan} from "../../lib/plan/plan.js";
+import type {Forecast} from "../../lib/risk/overview.js";
+import {formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCount, formatNumber} from "../../lib/text/format.js";
+import {type BomView, bomsOf, mayAddPurchase} from "../bom-table.js";
+import {delta, moneyDelta} from "../delta.js";
+import {type Child, deferred, el} from "../dom.js";
+import {siteRoot} from "../explain.js";
+import type {Background} from "../live-plan.js";
+import {number} from "../table.js";
+
+export function keyFigures(view: BomView, budget?: Background<number | undefined>): HTMLElement {
+  const {live, baseline, forecast} = view;
+  const {plan, currency} = live;
+  const {bom, before} = bomsOf(view);
+  const total = sumLines(bom.lines);
+  const totalBefore = sumLines(before.lines);
+  const money = (amount: number) => formatAmount(amount, currency);
+  const isCurrent = forecast?.input === live.input;
+
+  const count = plan.management.clusters;
+  const managementClusters = figure(
+    "Management clusters",
+    [number(count, "management.clusters"), delta(count, baseline.plan.management.clusters)],
+    describePlacement(plan)
+  );
+  const compute = figure(
+    "Compute required today",
+    [number(total.vcpu, "bought.totals.vcpu.plan"), unit("vCPU"), delta(total.vcpu, totalBefore.vcpu)],
+    `${formatCount(total.vms, "VMs")}, ${formatNumber(total.memoryGiB)} GiB RAM`
+  );
+
+  const added = mayAddPurchase(live) ? forecast?.value.addedPurchase : undefined;
+  const upfrontValue =
+    added || !total.upfront ? money(total.upfront) : number(total.upfront, "cost.upfront.plan", money);
+  const upfront = figure(
+    "Upfront (CapEx)",
+    [upfrontValue, moneyDelta(total.upfront, totalBefore.upfront, currency)],
+    describeUpfront(plan, added?.name)
+  );
+  const monthly = figure(
+    "Monthly (OpEx)",
+    [number(total.monthly, "cost.eachMonth.plan", money), moneyDelta(total.monthly, totalBefore.monthly, currency)],
+    plan.scenario.priceBook === "onprem" ? "Power, rack space and support" : "Cloud charges",
+    total.amortized !== total.monthly && `Amortized monthly: ${money(total.amortized)}`
+  );
+
+  return el(
+    "dl",
+    "key-figures",
+    managementClusters,
+    compute,
+    deferred(runwayFigure(view), isCurrent),
+    mayAddPurchase(live) ? deferred(upfront, isCurrent) : upfront,
+    monthly,
+    deferred(tcoFigure(view, budget), isCurrent)
+  );
+}
+
+function figure(name: string, value: Child, ...notes: Child[]): HTMLElement {
+  const details = notes.map((note) => note && el("small", "", note));
+  return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), details));
+}
+
+const unit = (name: string) => el("span", "unit", ` ${name}`);
+
+function describePlacement({management: {regions, canary}}: Plan): string {
+  const used = regions.filter(({managementClusters}) => managementClusters > 0);
+  const counts = new Set(used.map(({managementClusters}) => managementClusters));
+  const [first] = used;
+  const inOneRegion = regions.length > 1 ? `In ${first?.name}, for ${regions.length} regions` : "In one region";
+  const inSeveral = counts.size === 1 ? `${first?.managementClusters} per region` : `In ${used.length} regions`;
+  return (used.length > 1 ? inSeveral : inOneRegion) + (canary === undefined ? "" : ", plus a canary");
+}
+
+function describeUpfront({cost, scenario, bought}: Plan, addedPurchase: string | undefined): string {
+  const servers = bought?.orders.find(({id}) => id === "host")?.count.plan;
+  if (servers) return formatCount(servers, "new servers") + (addedPurchase ? `, plus ${addedPurchase}` : "");
+  if (addedPurchase) return addedPurchase;
+  if (scenario.priceBook === "onprem") return cost?.upfront.plan ? "One-time costs" : "Runs on existing hosts";
+  return cost?.upfront.plan ? "Prepayments and one-time costs" : "No prepayment";
+}
+
+/** Returns the months until the fleet outgrows its first hardware, or `undefined` if that is beyond the planning horizon. */
+function runwayMonths({months: [first], shortages: [shortage]}: Forecast): number | undefined {
+  return first && shortage && monthsUntil(shortage.date, first.date);
+}
+
+function runwayFigure({live, baseline, forecast, baselineForecast}: BomView): HTMLElement {
+  const name = "Capacity runway";
+  if (!forecast) return figure(name, "…");
+
+  const {months, shortages, enough} = forecast.value;
+  const runway = runwayMonths(forecast.value);
+  const horizon = months.length - 1;
+  const before = baselineForecast?.input === baseline.input && baseline.input !== live.input && baselineForecast.value;
+  const change = before && delta(runway ?? horizon, runwayMonths(before) ?? before.months.length - 1, " mo");
+  const capacity = enough === null ? "No capacity limit" : `Capacity: ${formatCount(enough, "clusters")}`;
+
+  const [shortage] = shortages;
+  const value = runway === undefined ? `${horizon}+` : String(runway);
+  const end = runway === 0 ? "Over capacity now" : shortage && `Full in ${shortMonthText(shortage.date)}`;
+  return figure(name, [value, unit(value === "1" ? "month" : "months"), change], capacity, end);
+}
+
+function tcoFigure(view: BomView, budget: Background<number | undefined> | undefined): HTMLElement {
+  const {live, baseline, forecast, baselineForecast} = view;
+  const {currency} = live;
+  const money = forecast?.value.money;
+  if (!money) return figure("TCO", "…");
+
+  const before =
+    baselineForecast?.input === baseline.input && baseline.input !== live.input && baselineForecast.value.money;
+  const change = before && moneyDelta(money.tco * currency.rate, before.tco * currency.rate, currency);
+  const value = el("a", {href: `${siteRoot()}pages/cost.html#payments`}, formatMoney(money.tco, currency));
+  const depreciation = roundDepreciation(money);
+  const includes = depreciation ? `Includes ${formatMoney(depreciation, currency)} depreciation` : "Includes growth";
+  const p90 = `P90 budget: ${budget?.value === undefined ? "…" : formatMoney(budget.value, currency)}`;
+  return figure(
+    tcoLabel(money.months),
+    [value, change],
+    includes,
+    deferred(el("span", "", p90), budget?.input === live.input)
+  );
+}

@@ -1,0 +1,26 @@
+/** Lets users drop a health check snapshot on the Overview. The code that reads it loads with the first drop. */
+
+import {FileAttachment} from "observablehq:stdlib";
+import type {Catalog} from "../../lib/catalog/tables.js";
+import {el} from "../dom.js";
+
+export function snapshotDropArea(catalog: Catalog): HTMLElement {
+  const root = el("div", "");
+
+  async function onDrop(event: DragEvent): Promise<void> {
+    const files = [...(event.dataTransfer?.files ?? [])]; // they are gone once the event is over
+    if (!files.length) return;
+    event.preventDefault();
+    removeEventListener("drop", onDrop); // the box listens for later drops itself
+
+    const tables = FileAttachment("../../data/verify.json").json();
+    const {ownCluster} = await import("../own-cluster.js");
+    const box = ownCluster(await tables, catalog);
+    root.append(box);
+    box.read(files);
+  }
+
+  addEventListener("dragover", (event) => event.preventDefault());
+  addEventListener("drop", onDrop);
+  return root;
+}

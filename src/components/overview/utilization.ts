@@ -1,0 +1,32 @@
+/** The Overview's table of the resources that reach their capacity first. */
+
+import {shortMonthText} from "../../lib/growth/dates.js";
+import {roomCells} from "../../lib/growth/room.js";
+import type {OverviewDetails} from "../../lib/risk/overview.js";
+import {formatPercent} from "../../lib/text/format.js";
+import {deferred, el} from "../dom.js";
+import type {Background} from "../live-plan.js";
+import {meter} from "../meter.js";
+import {table} from "../table.js";
+
+export function utilizationTable({value}: Background<OverviewDetails>): HTMLElement {
+  const cells = value.utilization.map((row) => {
+    const {now, enough} = roomCells(row);
+    const share = row.used / row.capacity || 0;
+    const date = share > 1 ? "Over capacity now" : row.runsOut && shortMonthText(row.runsOut);
+    return {
+      Resource: el("span", "", row.name, el("small", "", row.note)),
+      Utilization: el(
+        "span",
+        "",
+        el("b", "", Number.isFinite(share) ? formatPercent(share) : "Over"),
+        meter([{share, color: share > 1 ? "var(--warm)" : "var(--accent)"}]),
+        el("small", "", now)
+      ),
+      "Full at": el("span", "", enough, date ? el("small", "", date) : undefined)
+    };
+  });
+  const element = table("Current use of usable capacity, if no hardware is added later.", cells, {few: 4});
+  element.classList.replace("stacks", "utilization");
+  return deferred(element);
+}

@@ -1,0 +1,137 @@
+/** The input bar on top of every page: scale tier presets, the two fleet sliders and shortcuts into the settings. */
+
+import type {SliderKind} from "../../lib/plan/design-zones.js";
+import {type FieldKey, fields, type Scenario} from "../../lib/scenario/fields.js";
+import {optionText} from "../../lib/scenario/link.js";
+import {runsOn} from "../../lib/scenario/runs-on.js";
+import {applyPreset, scaleTierPresets} from "../../lib/scenario/scale-tiers.js";
+import {completeScenario, defaultMachines} from "../../lib/scenario/scenario.js";
+import {findScaleTier} from "../../lib/sizing/guide.js";
+import {platformIdOf} from "../../lib/sizing/platform.js";
+import {formatCount, formatShort} from "../../lib/text/format.js";
+import {button, el, segmentedControl} from "../dom.js";
+import {designZones} from "../draws.js";
+import {describeGrowth} from "./common-inputs.js";
+import {type FleetSlider, fleetSlider} from "./slider.js";
+import type {ScenarioStore} from "./store.js";
+
+export function inputBar(store: ScenarioStore, editField: (key: FieldKey) => void, settings: HTMLElement): HTMLElement {
+  const sliders = fleetSliders(store);
+  const presets = presetButtons(store, sliders.recenter);
+  const shortcuts = settingShortcuts(editField);
+
+  const show = () => {
+    const scenario = completeScenario(store.value, store.catalog);
+    for (const part of [sliders, presets, shortcuts]) part.show(scenario);
+  };
+  store.on("change", show);
+  store.on("baseline", show);
+  show();
+  sliders.updateZones();
+
+  return el(
+    "div",
+    "bar",
+    el("div", "presets", el("small", "", "Scale tier"), presets.element),
+    sliders.elements,
+    el("div", "shortcuts", el("small", "", "Assumptions"), el("span", "", shortcuts.elements, settings))
+  );
+}
+
+function presetButtons(store: ScenarioStore, onApply: () => void) {
+  const labels = Object.fromEntries(scaleTierPresets.map(({id, label}) => [id, label]));
+  const element = segmentedControl("Scale tier", labels, undefined, (id) => {
+    const preset = scaleTierPresets.find((candidate) => candidate.id === id);
+    if (preset) store.replace(applyPreset(store.value, preset.input), `Loaded the ${preset.label} example fleet.`);
+    onApply();
+  });
+  const show = (scenario: Scenario) => {
+    const tier = findScaleTier(scenario, store.catalog);
+    for (const preset of element.querySelectorAll("button")) preset.ariaPressed = String(preset.value === tier);
+  };
+  return {element, show};
+}
+
+function settingShortcuts(editField: (key: FieldKey) => void) {
+  const describe: Partial<Record<FieldKey, (scenario: Scenario) => string>> = {
+    regions: ({regions}) => formatCount(regions.length, "regions"),
+    to: describeGrowth,
+    provider: (scenario) => `${runsOn(scenario).name}, ${optionText(fields.platform, platformIdOf(scenario))}`
+  };
+  const keys = Object.keys(describe) as FieldKey[];
+  const elements = keys.map((key) => button("", () => editField(key), "shortcut"));
+  const show = (scenario: Scenario) => {
+    for (const [index, element] of elements.entries()) {
+      const text = describe[keys[index] as FieldKey]?.(scenario) ?? "";
+      if (element.textContent !== text) Object.assign(element, {textContent: text, title: text});
+    }
+  };
+  return {elements, show};
+}
+
+/** The cluster and machine sliders. While they are linked, changing the clusters keeps the machines per cluster. */
+function fleetSliders(store: ScenarioStore) {
+  const {catalog} = store;
+  let isLinked = true;
+  /** The last fleet that the cluster slider did not produce. Scaling from it avoids rounding drift. */
+  let anchor = completeScenario(store.value, catalog);
+  let isScaling = false;
+
+  function setClusters(value: number | undefined): void {
+    const count = value ?? fields.clusters.default;
+    const scaled = isLinked ? Math.round((count * anchor.machines) / anchor.clusters) : anchor.machines;
+    const total = Math.min(fields.machines.max, Math.max(count, scaled));
+    isScaling = true;
+    store.set({clusters: value, machines: total === defaultMachines(count, catalog) ? undefined : total});
+    isScaling = false;
+  }
+
+  function onRelease(): void {
+    store.settle();
+    updateZones();
+  }
+
+  const link = button("", toggleLink, "quiet link");
+  link.title = "While linked, the machine count follows the cluster count";
+  const clusters = fleetSlider("clusters", {label: "Clusters", onInput: setClusters, onRelease});
+  const onInput = (value: number | undefined) => store.set({machines: value});
+  const machines = fleetSlider("machines", {label: "Machines", onInput, onRelease, extra: link});
+
+  function toggleLink(): void {
+    isLinked = !isLinked;
+    show(completeScenario(store.value, catalog));
+    updateZones();
+  }
+
+  function show(scenario: Scenario): void {
+    if (!isScaling) anchor = scenario;
+    const baseline = completeScenario(store.baseline, catalog);
+    const isDisabled = scenario.classes.length > 0; // the fleet is the sum of its profiles
+    clusters.show({value: scenario.clusters, baseline: baseline.clusters, least: 1, isDisabled});
+    machines.show({value: scenario.machines, baseline: baseline.machines, least: scenario.clusters, isDisabled});
+
+    link.hidden = isDisabled;
+    link.ariaPressed = String(isLinked);
+    link.textContent = `${isLinked ? "Linked" : "Unlinked"}: ${formatShort(scenario.machines / scenario.clusters)} per cluster`;
+  }
+
+  function updateZones(): void {
+    const input = store.value;
+    const update = async (slider: FleetSlider, kind: SliderKind) => {
+      const range = slider.range();
+      const zones = input.classes?.length ? [] : await designZones(input, kind, range);
+      if (input === store.value && range === slider.range()) slider.showZones(zones);
+    };
+    update(clusters, isLinked ? "linked-clusters" : "clusters");
+    update(machines, "machines");
+  }
+
+  function recenter(): void {
+    clusters.recenter();
+    machines.recenter();
+    updateZones();
+  }
+
+  store.on("settle", updateZones);
+  return {elements: [clusters.element, machines.element], show, recenter, updateZones};
+}

@@ -1,0 +1,66 @@
+/** The File menu and the Share button in the site header. */
+
+import {withStartPinned} from "../../lib/growth/fleet.js";
+import type {ScenarioInput} from "../../lib/scenario/fields.js";
+import {formatScenarioFile, parseScenarioFile} from "../../lib/scenario/file.js";
+import {type FromLink, parseStoredLink} from "../../lib/scenario/link.js";
+import {changedFields, completeScenario} from "../../lib/scenario/scenario.js";
+import {messageOf} from "../../lib/text/parse.js";
+import {button} from "../dom.js";
+import {copy, fileButton, fileName, menu, readText, save} from "../files.js";
+import {remembered, saveScenario} from "../storage.js";
+import {today} from "../today.js";
+import {formatSharedAddress} from "./address.js";
+import type {ScenarioStore} from "./store.js";
+
+/** @param load opens a scenario as the new baseline and reports what could not be read */
+export function fileMenu(store: ScenarioStore, load: (opened: FromLink, message: string) => void): HTMLElement {
+  const {catalog} = store;
+  const pinned = (): ScenarioInput => withStartPinned(store.value, catalog, today());
+
+  function saveFile(): void {
+    const name = fileName("scenario", completeScenario(store.value, catalog), "json");
+    save(name, formatScenarioFile(changedFields(pinned(), catalog)), "application/json");
+    store.notify(`Saved as ${name}.`);
+  }
+
+  async function openFile(file: File): Promise<void> {
+    try {
+      load({...parseScenarioFile(await readText(file), catalog), problems: []}, `Opened ${file.name}.`);
+    } catch (error) {
+      store.notify(`${file.name}: ${messageOf(error)}. No settings were changed.`);
+    }
+  }
+
+  function saveForComparison(): void {
+    try {
+      store.notify(`Saved as "${saveScenario(pinned(), catalog)}". Compare it on the Decision memo page.`);
+    } catch (error) {
+      store.notify(`Could not save: ${messageOf(error)}.`);
+    }
+  }
+
+  const last = remembered("last");
+  const restoreLast = () => load(parseStoredLink(last, catalog), "Restored your last plan.");
+  const element = menu(
+    "File",
+    button("Save to file", saveFile),
+    fileButton("Open file", "Scenario file", openFile),
+    button("Save for comparison", saveForComparison),
+    ...(last ? [button("Restore last plan", restoreLast)] : []),
+    button("Print or save as PDF", () => print()),
+    button("Undo", () => store.undo()),
+    button("Reset all settings", () => store.replace({}, "All settings were reset."))
+  );
+  element.addEventListener("click", ({target}) => {
+    if (target instanceof HTMLButtonElement) element.open = false;
+  });
+  return element;
+}
+
+export function shareButton(store: ScenarioStore): HTMLElement {
+  return button("Share", async () => {
+    store.settle();
+    store.notify(await copy(formatSharedAddress(store), "Link"));
+  });
+}

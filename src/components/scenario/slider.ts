@@ -1,0 +1,111 @@
+/** A fleet slider: a number box, a range around the fleet, the baseline's position and the design changes along the track. */
+
+import type {DesignZone} from "../../lib/plan/design-zones.js";
+import {fieldId, fieldName} from "../../lib/scenario/field-kinds.js";
+import {fields} from "../../lib/scenario/fields.js";
+import {rangeAround, type SliderRange} from "../../lib/scenario/slider-range.js";
+import {formatCount, formatDelta, formatNumber, formatQuantity} from "../../lib/text/format.js";
+import {type Child, deferred, el} from "../dom.js";
+import {typedBox} from "../inputs.js";
+
+export interface SliderState {
+  readonly value: number;
+  readonly baseline: number;
+  /** The smallest value that is valid with the other settings. */
+  readonly least: number;
+  readonly isDisabled: boolean;
+}
+
+export interface FleetSlider {
+  readonly element: HTMLElement;
+  readonly range: () => SliderRange;
+  readonly show: (state: SliderState) => void;
+  /** Centers the range on the current value. */
+  readonly recenter: () => void;
+  readonly showZones: (zones: readonly DesignZone[]) => void;
+}
+
+interface SliderOptions {
+  readonly label: string;
+  /** Receives each new value; `undefined` means the default. */
+  readonly onInput: (value: number | undefined) => void;
+  readonly onRelease: () => void;
+  /** Shown at the end of the label row. */
+  readonly extra?: Child;
+}
+
+/** A zone is labeled in full, or with its number alone, if it covers this share of the track. */
+const LABEL_SHARE = {full: 0.5, number: 0.07};
+
+export function fleetSlider(key: "clusters" | "machines", options: SliderOptions): FleetSlider {
+  const field = fields[key];
+  let state: SliderState = {value: 0, baseline: 0, least: field.min, isDisabled: false};
+  let range: SliderRange = {min: 1, max: 0, step: 1};
+
+  const box = typedBox(field, (value) => {
+    options.onInput(value as number | undefined);
+    recenter();
+  });
+  box.control.id = fieldId(field);
+  box.control.ariaLabel = field.label;
+
+  const delta = el("span", "delta");
+  const pin = el("span", {class: "baseline-ring", title: "Baseline"});
+  const zones = deferred(el("div", {class: "zones", "aria-hidden": "true"}), false);
+  const input = el("input", {type: "range", "aria-label": fieldName(field), "aria-description": field.help});
+  input.addEventListener("input", () => options.onInput(Math.max(state.least, input.valueAsNumber)));
+  input.addEventListener("change", () => {
+    if (input.valueAsNumber === range.min || input.valueAsNumber === range.max) recenter();
+    options.onRelease();
+  });
+
+  function recenter(): void {
+    range = rangeAround(state.value, state.least, field.max);
+    Object.assign(input, range);
+    zones.replaceChildren();
+    render();
+  }
+
+  function show(next: SliderState): void {
+    state = next;
+    const isOutOfRange = state.value < range.min || state.value > range.max;
+    if (isOutOfRange) recenter();
+    else render();
+  }
+
+  function render(): void {
+    const {value, baseline, isDisabled} = state;
+    box.write(formatNumber(value), true);
+    delta.textContent = formatDelta(value - baseline);
+    input.valueAsNumber = value;
+    input.disabled = isDisabled;
+    input.setAttribute("aria-valuetext", formatQuantity(value, field.unit));
+
+    const position = (baseline - range.min) / (range.max - range.min);
+    pin.hidden = value === baseline || position < 0 || position > 1;
+    pin.style.setProperty("--position", String(position));
+  }
+
+  function showZones(found: readonly DesignZone[]): void {
+    const segments = found.map(({from, managementClusters}, index) => {
+      const share = ((found[index + 1]?.from ?? range.max) - from) / (range.max - range.min);
+      const name = formatCount(managementClusters, "management clusters");
+      const label = share >= LABEL_SHARE.full ? name : share >= LABEL_SHARE.number && String(managementClusters);
+      return el("span", {style: `flex-grow: ${share}`}, label);
+    });
+    zones.replaceChildren(...segments);
+    zones.ariaBusy = null;
+
+    const marks = found.map(({from, managementClusters}) => `${managementClusters} from ${formatNumber(from)}`);
+    input.title = `Management clusters: ${marks.join("; ")} ${key}`;
+  }
+
+  const label = el("label", {for: box.control.id}, options.label);
+  const element = el(
+    "div",
+    "slider",
+    el("div", "slider-head", label, box.control, delta, options.extra, box.message),
+    el("div", "track", zones, pin, input)
+  );
+  return {element, range: () => range, show, recenter, showZones};
+}

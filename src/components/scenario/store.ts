@@ -1,0 +1,145 @@
+/** Holds the scenario of a page and its baseline, with undo history. The inputs write to it and the page's cells read from it. */
+
+import type {Catalog} from "../../lib/catalog/tables.js";
+import {type FieldKey, fields, type ScenarioInput} from "../../lib/scenario/fields.js";
+import {formatLink} from "../../lib/scenario/link.js";
+import {scenarioProblem, withoutOverriddenFields} from "../../lib/scenario/scenario.js";
+
+/** Settings to change; `undefined` resets a setting to its default. */
+export type Changes = {readonly [Key in FieldKey]?: ScenarioInput[Key] | undefined};
+
+interface StoreEvents {
+  /** The scenario changed. This fires on every step of a slider. */
+  change: () => void;
+  /** The scenario has stopped changing, so slower work can start. */
+  settle: () => void;
+  baseline: () => void;
+  message: (text: string, canUndo: boolean) => void;
+}
+
+/** The scenario counts as settled after this long without a change, or when a slider is released. */
+const SETTLE_MS = 300;
+const MAX_UNDO_STEPS = 200;
+
+export class ScenarioStore {
+  readonly catalog: Catalog;
+  #value: ScenarioInput;
+  #settledValue: ScenarioInput;
+  #baseline: ScenarioInput;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #past: ScenarioInput[] = [];
+  readonly #future: ScenarioInput[] = [];
+  readonly #listeners = new Map<keyof StoreEvents, Set<unknown>>();
+
+  constructor(catalog: Catalog, value: ScenarioInput, baseline = value) {
+    this.catalog = catalog;
+    this.#value = value;
+    this.#settledValue = value;
+    this.#baseline = baseline;
+  }
+
+  get value(): ScenarioInput {
+    return this.#value;
+  }
+
+  get baseline(): ScenarioInput {
+    return this.#baseline;
+  }
+
+  get isSettled(): boolean {
+    return this.#timer === undefined;
+  }
+
+  get differsFromBaseline(): boolean {
+    return formatLink(this.#value, this.catalog) !== formatLink(this.#baseline, this.catalog);
+  }
+
+  /** Adds a listener and returns a function that removes it. */
+  on<Event extends keyof StoreEvents>(event: Event, listener: StoreEvents[Event]): () => void {
+    const listeners = this.#listeners.get(event) ?? new Set();
+    this.#listeners.set(event, listeners.add(listener));
+    return () => listeners.delete(listener);
+  }
+
+  /** Changes some settings and keeps the rest. */
+  set(changes: Changes, message = ""): void {
+    this.replace({...this.#value, ...changes}, message);
+  }
+
+  /** Replaces the whole scenario. With a message, the change is one undo step, which the message offers to take back. */
+  replace(next: Changes, message = ""): void {
+    const defined = Object.entries(next).filter(([, value]) => value !== undefined);
+    const input = withoutOverriddenFields(Object.fromEntries(defined) as ScenarioInput);
+    const problem = scenarioProblem(input);
+    if (problem?.field === "machines" && next.machines === this.#value.machines) {
+      this.replace({...next, machines: undefined}, message);
+      return;
+    }
+    if (problem) {
+      this.notify(`${fields[problem.field].label} ${problem.message}.`);
+      return;
+    }
+
+    if (message) this.settle();
+    this.#show(input);
+    this.notify(message, Boolean(message));
+    if (message) this.settle();
+  }
+
+  /** Ends a run of changes now: records an undo step and lets the slower work start. */
+  settle(): void {
+    if (this.isSettled) return;
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+
+    if (this.#settledValue !== this.#value) {
+      this.#past.push(this.#settledValue);
+      this.#past.splice(0, this.#past.length - MAX_UNDO_STEPS);
+      this.#future.length = 0;
+      this.#settledValue = this.#value;
+    }
+    this.#emit("settle");
+  }
+
+  undo(): void {
+    this.#travel(this.#past, this.#future);
+  }
+
+  redo(): void {
+    this.#travel(this.#future, this.#past);
+  }
+
+  setBaseline(baseline: ScenarioInput): void {
+    this.settle();
+    this.#baseline = baseline;
+    this.#emit("baseline");
+  }
+
+  notify(text: string, canUndo = false): void {
+    this.#emit("message", text, canUndo);
+  }
+
+  #travel(from: ScenarioInput[], to: ScenarioInput[]): void {
+    this.settle();
+    const next = from.pop();
+    if (!next) return;
+
+    to.push(this.#value);
+    this.#settledValue = next;
+    this.#show(next);
+    this.notify("");
+    this.settle();
+  }
+
+  #show(input: ScenarioInput): void {
+    this.#value = input;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.settle(), SETTLE_MS);
+    this.#emit("change");
+  }
+
+  #emit<Event extends keyof StoreEvents>(event: Event, ...details: Parameters<StoreEvents[Event]>): void {
+    for (const listener of [...(this.#listeners.get(event) ?? [])])
+      (listener as (...all: unknown[]) => void)(...details);
+  }
+}

@@ -1,0 +1,4 @@
+/** Returns today's date in UTC as an ISO date. The model has no clock, so pages pass this in. */
+export function today(): string {
+  return new Date().toISOString().slice(0, 10);
+}

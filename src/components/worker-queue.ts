@@ -1,0 +1,106 @@
+/** Sends requests to a worker one at a time. It drops requests that were overtaken, and remembers recent answers. */
+
+interface Job {
+  readonly channel: string;
+  readonly key: string;
+  readonly message: object;
+  readonly answer: Promise<unknown>;
+  readonly resolve: (answer: unknown) => void;
+  readonly reject: (error: Error) => void;
+}
+
+export type WorkerReply = {readonly answer: unknown} | {readonly problem: string};
+
+const MAX_CACHED_ANSWERS = 30;
+
+/** A worker that is this long into an overtaken request is restarted. A shorter wait is cheaper than a cold start. */
+const ABANDON_AFTER_MS = 1_500;
+
+export class WorkerQueue {
+  readonly #start: () => Worker;
+  readonly #waiting = new Map<string, Job>();
+  readonly #answers = new Map<string, unknown>();
+  #worker: Worker | undefined;
+  #running: Job | undefined;
+  #abandonTimer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(start: () => Worker) {
+    this.#start = start;
+  }
+
+  /** Queues a request in place of the one that is waiting on the same channel. A replaced request's promise never settles. */
+  request(channel: string, message: object): Promise<unknown> {
+    const key = JSON.stringify(message);
+    const waiting = this.#waiting.get(channel);
+    if (waiting?.key === key) return waiting.answer;
+    this.#waiting.delete(channel);
+    if (this.#answers.has(key)) return Promise.resolve(this.#answers.get(key));
+
+    if (this.#running?.channel === channel) {
+      clearTimeout(this.#abandonTimer);
+      if (this.#running.key === key) return this.#running.answer;
+      this.#abandonTimer = setTimeout(() => this.#restart(), ABANDON_AFTER_MS);
+    }
+
+    const job = createJob(channel, key, message);
+    this.#waiting.set(channel, job);
+    this.#runNext();
+    return job.answer;
+  }
+
+  #runNext(): void {
+    if (this.#running) return;
+    const [job] = this.#waiting.values();
+    if (!job) return;
+    this.#waiting.delete(job.channel);
+
+    if (this.#answers.has(job.key)) {
+      job.resolve(this.#answers.get(job.key));
+      this.#runNext();
+      return;
+    }
+    this.#running = job;
+    this.#worker ??= this.#startWorker();
+    this.#worker.postMessage(job.message);
+  }
+
+  #startWorker(): Worker {
+    const worker = this.#start();
+    worker.onmessage = ({data}: MessageEvent<WorkerReply>) => this.#finish(data);
+    worker.onerror = () => {
+      this.#worker = undefined;
+      this.#finish({problem: "The calculation could not be loaded"});
+    };
+    return worker;
+  }
+
+  #finish(reply: WorkerReply): void {
+    const job = this.#running;
+    this.#running = undefined;
+    clearTimeout(this.#abandonTimer);
+
+    if (job && "answer" in reply) {
+      const [oldest = ""] = this.#answers.keys();
+      if (this.#answers.size >= MAX_CACHED_ANSWERS) this.#answers.delete(oldest);
+      this.#answers.set(job.key, reply.answer);
+      job.resolve(reply.answer);
+    } else if ("problem" in reply) job?.reject(new Error(reply.problem));
+    this.#runNext();
+  }
+
+  #restart(): void {
+    this.#worker?.terminate();
+    this.#worker = undefined;
+    this.#running = undefined;
+    this.#runNext();
+  }
+}
+
+function createJob(channel: string, key: string, message: object): Job {
+  let resolve: Job["resolve"] = () => {};
+  let reject: Job["reject"] = () => {};
+  const answer = new Promise((...settle) => {
+    [resolve, reject] = settle;
+  });
+  return {channel, key, message, answer, resolve, reject};
+}

@@ -1,0 +1,167 @@
+/**
+ * Builds the bill of materials that the site shows and exports: one line per node pool, as it is ordered. Costs are whole
+ * amounts in the display currency, rounded so that any grouping of the lines adds up to the plan's totals.
+ */
+
+import {group, sum} from "d3-array";
+import {type Role, tierGroups} from "../catalog/vocabulary.js";
+import {inWholeUsd} from "../cost/cost.js";
+import type {BoughtLine} from "../cost/hardware.js";
+import type {BillLine} from "../model/bill.js";
+import {isRunByCloud, type Plan} from "../plan/plan.js";
+import {extraCosts} from "../plan/roll-up.js";
+import {type Currency, displayCurrency} from "../text/currency.js";
+
+export type TierId = (typeof tierGroups)[number]["id"];
+
+export const costKeys = ["upfront", "monthly", "amortized"] as const;
+export type CostKey = (typeof costKeys)[number];
+export type Costs = Readonly<Record<CostKey, number>>;
+
+export interface BomLine extends Costs {
+  /** The id of the line in `plan.bill`, or of the cost that belongs to no tier. */
+  readonly id: string;
+  /** A region, "global" for what serves all regions, or "" for a cost that belongs to no tier. */
+  readonly region: string;
+  readonly managementCluster: string;
+  /** `undefined` for a cost that belongs to no tier, such as data transfer or licenses. */
+  readonly tier: TierId | undefined;
+  readonly role: Role | undefined;
+  readonly component: string;
+  /** What is ordered: "VM", an instance type, "Object storage", "Managed service" or "Not priced". */
+  readonly item: string;
+  /** The number of VMs; 0 for object storage and services. */
+  readonly quantity: number;
+  /** Per VM. */
+  readonly vcpu: number;
+  readonly memoryGiB: number;
+  readonly diskGiB: number;
+  readonly objectTB: number;
+  /** The minimum IOPS and the maximum p99 write latency of each disk; `undefined` if there is no target. */
+  readonly iops: number | undefined;
+  readonly latencyMs: number | undefined;
+}
+
+export interface Bom {
+  readonly lines: readonly BomLine[];
+  readonly currency: Currency;
+}
+
+export interface BomOptions {
+  /** The scenario's display currency by default. */
+  readonly currency?: Currency;
+  /** Hardware that the first order has in addition to today's plan. Only the forecast knows it. */
+  readonly addedPurchase?: AddedPurchase | undefined;
+}
+
+export interface AddedPurchase {
+  readonly name: string;
+  readonly usd: number;
+}
+
+export const ADDED_PURCHASE_ID = "added-purchase";
+
+export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
+  const {currency = displayCurrency(plan.scenario), addedPurchase} = options;
+  const bought = new Map(plan.bought?.lines.map((line) => [line.lineId, line]));
+  const costs = new Map(plan.cost?.byLine.map((line) => [line.id, line]));
+
+  const hardware = plan.bill.map((line): BomLine => {
+    const cost = costs.get(line.id);
+    const usd = {
+      upfront: cost?.atStart.plan ?? 0,
+      monthly: cost?.eachMonth.plan ?? 0,
+      amortized: cost?.month.plan ?? 0
+    };
+    return {...describeLine(line, bought.get(line.id), plan), ...usd};
+  });
+  const others = extraCosts(plan).map(({id, name, month, atStart}) =>
+    costOnlyLine(id, name, {upfront: atStart?.plan ?? 0, monthly: month.plan, amortized: month.plan})
+  );
+  if (addedPurchase)
+    others.push(
+      costOnlyLine(ADDED_PURCHASE_ID, addedPurchase.name, {upfront: addedPurchase.usd, monthly: 0, amortized: 0})
+    );
+
+  return {lines: roundCosts([...hardware, ...others], currency.rate), currency};
+}
+
+const tierByRole = new Map(tierGroups.flatMap(({id, roles}) => roles.map((role): [Role, TierId] => [role, id])));
+
+export function tierName(tier: TierId): string {
+  return tierGroups.find(({id}) => id === tier)?.name ?? tier;
+}
+
+function describeLine(line: BillLine, bought: BoughtLine | undefined, plan: Plan): Omit<BomLine, CostKey> {
+  const disks = [bought?.disk?.sizeGiB.plan ?? 0, bought?.systemDisk?.sizeGiB ?? 0];
+  const hasTargets = !isRunByCloud(line, plan);
+  return {
+    id: line.id,
+    region: line.region,
+    managementCluster: line.managementCluster ?? "",
+    tier: tierByRole.get(line.role),
+    role: line.role,
+    component: line.component,
+    item: itemOf(line, bought, plan),
+    quantity: bought?.count.plan ?? 0,
+    vcpu: bought?.vcpu.plan ?? 0,
+    memoryGiB: bought?.memoryGiB.plan ?? 0,
+    diskGiB: sum(disks, orderableDiskGiB),
+    objectTB: Math.round(10 * (line.objectTB?.plan ?? 0)) / 10,
+    iops: (hasTargets && line.iops) || undefined,
+    latencyMs: (hasTargets && line.latencyMs) || undefined
+  };
+}
+
+function itemOf(line: BillLine, bought: BoughtLine | undefined, plan: Plan): string {
+  if (bought) return bought.hosts ? "VM" : bought.item;
+  if (line.objectTB) return "Object storage";
+  return isRunByCloud(line, plan) ? "Managed service" : "Not priced";
+}
+
+export const DISK_STEP_GIB = 10;
+
+/** Rounds a disk up to a size that people order: a multiple of 10 GiB, or a power of two, which some clouds sell as a fixed size. */
+export function orderableDiskGiB(sizeGiB: number): number {
+  return Number.isInteger(Math.log2(sizeGiB)) ? sizeGiB : DISK_STEP_GIB * Math.ceil(sizeGiB / DISK_STEP_GIB);
+}
+
+function costOnlyLine(id: string, name: string, usd: Costs): BomLine {
+  return {
+    id,
+    region: "",
+    managementCluster: "",
+    tier: undefined,
+    role: undefined,
+    component: name,
+    item: name,
+    quantity: 0,
+    vcpu: 0,
+    memoryGiB: 0,
+    diskGiB: 0,
+    objectTB: 0,
+    iops: undefined,
+    latencyMs: undefined,
+    ...usd
+  };
+}
+
+/** Rounds the tiers to the total first and then the lines to their tier, so that a tier costs the same in every table. */
+function roundCosts(lines: readonly BomLine[], rate: number): BomLine[] {
+  const rounded = lines.map((line) => ({...line}));
+  const tiers = [...group(rounded, ({tier, id}) => tier ?? id).values()];
+
+  for (const key of costKeys) {
+    const amounts = tiers.map((tier) => tier.map((line) => line[key] * rate));
+    const total = Math.round(Number(sum(lines, (line) => line[key]).toFixed(2)) * rate);
+    const tierTotals = inWholeUsd(
+      amounts.map((tier) => sum(tier)),
+      total
+    );
+    for (const [index, tier] of tiers.entries()) {
+      const whole = inWholeUsd(amounts[index] ?? [], tierTotals[index]);
+      for (const [position, line] of tier.entries()) line[key] = whole[position] ?? 0;
+    }
+  }
+  return rounded;
+}

@@ -1,0 +1,199 @@
+/** Draws the architecture diagram as a standalone SVG for slides and print. It uses fixed light colors and no stylesheet. */
+
+import {groups, max, sum} from "d3-array";
+import {type Architecture, cardTitle, type RegionBox} from "../bom/architecture.js";
+import {type BomLine, type TierId, tierName} from "../bom/bom.js";
+import {describeSizes, sumLines} from "../bom/groups.js";
+import type {Plan} from "../plan/plan.js";
+import {describeDesign} from "../plan/summary.js";
+import {formatCount, formatNumber} from "../text/format.js";
+
+const tierColors: Readonly<Record<TierId, string>> = {
+  "control-plane": "#3b5bdb",
+  etcd: "#9552d6",
+  observability: "#0e9594",
+  controllers: "#d9622b",
+  platform: "#929aa8",
+  "hosted-control-planes": "#4aa3df",
+  fleet: "#c98a06",
+  thanos: "#d1548a",
+  "object-storage": "#5f9a3c"
+};
+const colors = {ink: "#1b1e23", soft: "#5d6470", line: "#d5d4cf", zone: "#f7f7f5", paper: "#ffffff"};
+
+const WIDTH = 900;
+const MARGIN = 16;
+const GAP = 12;
+const PADDING = 10;
+const LINE_HEIGHT = 18;
+const SQUARE = 12;
+const SQUARE_STEP = 14;
+const MAX_SQUARES = 24;
+const REGIONS_PER_ROW = 3;
+const LEGEND_COLUMNS = 3;
+const CHARACTER_WIDTH = 7.5;
+
+/** A piece of the drawing with its origin at the top left. */
+interface Block {
+  readonly markup: string;
+  readonly height: number;
+}
+
+/** Draws a block that fits a width. */
+type Draw = (width: number) => Block;
+
+export function architectureSvg(architecture: Architecture, plan: Plan, {hasTitle = true} = {}): string {
+  const {global, regions} = architecture;
+  const title = describeDesign(plan);
+  const regionRows = chunk(regions.map(regionZone), REGIONS_PER_ROW).map((zones) =>
+    row(zones, Math.min(regions.length, REGIONS_PER_ROW))
+  );
+  const parts = [
+    ...(hasTitle ? [textLine(title, "One square is one VM", 16)] : []),
+    ...(global.length ? [globalZone(architecture)] : []),
+    ...regionRows,
+    legend(regions.flatMap(({cards}) => cards.flatMap(({pools}) => pools)))
+  ];
+
+  const {markup, height} = column(parts, GAP)(WIDTH - 2 * MARGIN);
+  const total = height + 2 * MARGIN;
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${total}" viewBox="0 0 ${WIDTH} ${total}" role="img"`,
+    ` font-family="Segoe UI, Helvetica, Arial, sans-serif"><title>${escapeXml(title)}</title>`,
+    `<rect width="100%" height="100%" fill="${colors.paper}"/>${translate(MARGIN, MARGIN, markup)}</svg>\n`
+  ].join("");
+}
+
+function globalZone({global, globalRegion}: Architecture): Draw {
+  const cards = groups(global, ({tier}) => tier).map(([tier, lines]) => {
+    const {objectTB} = sumLines(lines);
+    const contents = objectTB ? bar(tierColors["object-storage"]) : squares(lines);
+    const size = objectTB ? `${formatNumber(objectTB)} TB` : describeTotals(lines);
+    return box(colors.paper, [textLine(tier ? tierName(tier) : "", size), contents]);
+  });
+  return box(colors.zone, [textLine("Global tier", `Hosted in ${globalRegion}`), row(cards, cards.length)]);
+}
+
+function regionZone({name, cards, shared, lines, managedFrom, workloadClusters, machines}: RegionBox): Draw {
+  const clusters = cards.map((card) => {
+    const isGroup = card.ids.length > 1;
+    const title = isGroup ? `${cardTitle(card)} × ${card.ids.length}` : cardTitle(card);
+    const load = `${formatCount(card.workloadClusters, "clusters")}${isGroup ? " each" : ""}`;
+    return box(colors.paper, [textLine(title, load), squares(card.pools)]);
+  });
+  return box(colors.zone, [
+    textLine(name, lines.length ? describeTotals(lines) : `Managed from ${managedFrom}`),
+    ...clusters,
+    ...(shared.length ? [box(colors.paper, [textLine("Regional services", ""), squares(shared)])] : []),
+    note(`${formatCount(workloadClusters, "clusters")}, ${formatCount(machines, "machines")}`)
+  ]);
+}
+
+function describeTotals(lines: readonly BomLine[]): string {
+  const {vms, vcpu} = sumLines(lines);
+  return `${formatCount(vms, "VMs")}, ${formatNumber(vcpu)} vCPU`;
+}
+
+function legend(pools: readonly BomLine[]): Draw {
+  const entries = groups(pools, ({tier}) => tier).flatMap(([tier, [first]]): Draw[] => {
+    if (!tier || !first) return [];
+    const label = text(`${tierName(tier)}: ${describeSizes([first]).join()}`, SQUARE + 6, {fill: colors.soft});
+    return [() => ({markup: square(0, 3, tierColors[tier]) + label, height: LINE_HEIGHT})];
+  });
+  return column(
+    chunk(entries, LEGEND_COLUMNS).map((line) => row(line, LEGEND_COLUMNS)),
+    2
+  );
+}
+
+/** Draws one square per VM, wrapping at the width. A large pool is one square with its count. */
+function squares(lines: readonly BomLine[]): Draw {
+  return (width) => {
+    let x = 0;
+    let y = 0;
+    let markup = "";
+    const place = (itemWidth: number, draw: () => string) => {
+      if (x + itemWidth > width) {
+        x = 0;
+        y += SQUARE_STEP;
+      }
+      markup += draw();
+      x += itemWidth;
+    };
+
+    for (const {tier, quantity} of lines) {
+      if (!tier || !quantity) continue;
+      const count = `× ${formatNumber(quantity)}`;
+      const withCount = () => square(x, y, tierColors[tier]) + translate(x, y - 3, text(count, SQUARE_STEP + 2));
+      if (quantity > MAX_SQUARES) place(SQUARE_STEP + CHARACTER_WIDTH * count.length, withCount);
+      else for (let vm = 0; vm < quantity; vm++) place(SQUARE_STEP, () => square(x, y, tierColors[tier]));
+      x += 4;
+    }
+    return {markup, height: y + SQUARE};
+  };
+}
+
+const square = (x: number, y: number, fill: string) =>
+  `<rect x="${x}" y="${y}" width="${SQUARE}" height="${SQUARE}" rx="3" fill="${fill}"/>`;
+
+const bar =
+  (fill: string): Draw =>
+  (width) => ({markup: `<rect width="${width / 2}" height="${SQUARE}" rx="3" fill="${fill}"/>`, height: SQUARE});
+
+/** Draws a bold title at the left and a detail at the right, or below the title if both do not fit. */
+function textLine(title: string, detail: string, size = 13): Draw {
+  return (width) => {
+    const fits = CHARACTER_WIDTH * (title.length + detail.length) <= width;
+    const heading = text(title, 0, {"font-weight": "700", "font-size": size});
+    const aside = text(detail, fits ? width : 0, {fill: colors.soft, "text-anchor": fits ? "end" : "start"});
+    return {markup: heading + translate(0, fits ? 0 : LINE_HEIGHT, aside), height: (fits ? 1 : 2) * LINE_HEIGHT};
+  };
+}
+
+const note =
+  (content: string): Draw =>
+  (width) => ({markup: text(content, width / 2, {fill: colors.soft, "text-anchor": "middle"}), height: LINE_HEIGHT});
+
+function text(content: string, x: number, attributes: Readonly<Record<string, string | number>> = {}): string {
+  const all = Object.entries({x, y: 13, "font-size": 12, fill: colors.ink, ...attributes});
+  return `<text ${all.map(([name, value]) => `${name}="${value}"`).join(" ")}>${escapeXml(content)}</text>`;
+}
+
+function box(fill: string, contents: readonly Draw[]): Draw {
+  return (width) => {
+    const inner = column(contents, 6)(width - 2 * PADDING);
+    const height = inner.height + 2 * PADDING;
+    const frame = `<rect width="${width}" height="${height}" rx="7" fill="${fill}" stroke="${colors.line}"/>`;
+    return {markup: frame + translate(PADDING, PADDING, inner.markup), height};
+  };
+}
+
+function column(parts: readonly Draw[], gap: number): Draw {
+  return (width) => {
+    const blocks = parts.map((draw) => draw(width));
+    const topOf = (index: number) => sum(blocks.slice(0, index), ({height}) => height + gap);
+    const markup = blocks.map((block, index) => translate(0, topOf(index), block.markup)).join("");
+    return {markup, height: Math.max(0, topOf(blocks.length) - gap)};
+  };
+}
+
+function row(parts: readonly Draw[], columns: number): Draw {
+  return (width) => {
+    const each = Math.floor((width - GAP * (columns - 1)) / columns);
+    const blocks = parts.map((draw) => draw(each));
+    const markup = blocks.map((block, index) => translate(index * (each + GAP), 0, block.markup)).join("");
+    return {markup, height: max(blocks, ({height}) => height) ?? 0};
+  };
+}
+
+const translate = (x: number, y: number, markup: string) => `<g transform="translate(${x} ${y})">${markup}</g>`;
+
+function chunk<Item>(items: readonly Item[], size: number): Item[][] {
+  return Array.from({length: Math.ceil(items.length / size)}, (_, index) =>
+    items.slice(index * size, (index + 1) * size)
+  );
+}
+
+function escapeXml(content: string): string {
+  return content.replace(/[<>&"]/g, (character) => `&#${character.charCodeAt(0)};`);
+}

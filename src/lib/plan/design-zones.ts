@@ -1,0 +1,43 @@
+/** Finds the fleet sizes at which the number of management clusters changes, for the marks on the sliders. */
+
+import type {Catalog} from "../catalog/tables.js";
+import type {ScenarioInput} from "../scenario/fields.js";
+import type {SliderRange} from "../scenario/slider-range.js";
+import {plan} from "./plan.js";
+
+/** A run of stops with the same number of management clusters. It ends where the next one starts. */
+export interface DesignZone {
+  readonly from: number;
+  readonly managementClusters: number;
+}
+
+/** What a slider changes. Moving the cluster slider keeps the machines per cluster if the two are linked. */
+export type SliderKind = "clusters" | "linked-clusters" | "machines";
+
+/** Returns the zones along a slider. It bisects, and so assumes that a larger fleet never needs fewer management clusters. */
+export function findDesignZones(
+  input: ScenarioInput & {readonly clusters: number; readonly machines: number},
+  kind: SliderKind,
+  {min, max, step}: SliderRange,
+  catalog: Catalog
+): DesignZone[] {
+  const zoneAt = (stop: number): DesignZone => {
+    const from = min + stop * step;
+    const clusters = kind === "machines" ? input.clusters : from;
+    const linked = Math.round((clusters * input.machines) / input.clusters);
+    const machines = kind === "machines" ? from : kind === "clusters" ? input.machines : linked;
+    return {from, managementClusters: plan({...input, clusters, machines}, catalog).management.clusters};
+  };
+
+  const findChanges = (low: number, high: number, atLow: DesignZone, atHigh: DesignZone): DesignZone[] => {
+    if (atLow.managementClusters === atHigh.managementClusters) return [];
+    if (high - low === 1) return [atHigh];
+    const middle = Math.floor((low + high) / 2);
+    const atMiddle = zoneAt(middle);
+    return [...findChanges(low, middle, atLow, atMiddle), ...findChanges(middle, high, atMiddle, atHigh)];
+  };
+
+  const lastStop = Math.round((max - min) / step);
+  const first = zoneAt(0);
+  return [first, ...findChanges(0, lastStop, first, zoneAt(lastStop))];
+}

@@ -1,0 +1,50 @@
+/** States the result of one plan in a headline and a few sentences. It is fast enough to run on every frame of a slider drag. */
+
+import {greatest} from "d3-array";
+import type {Catalog} from "../catalog/tables.js";
+import {limitUsed} from "../sizing/limits.js";
+import {formatCount, formatNumber, formatPercent, lowerFirst, upperFirst} from "../text/format.js";
+import {infeasibleText} from "./headline.js";
+import {hardwareOf, type Plan, plan} from "./plan.js";
+
+/** Returns, for example, "1,800 clusters need 6 management clusters in 3 regions". */
+export function describeDesign({scenario, management}: Plan): string {
+  const regions = management.regions.filter(({managementClusters}) => managementClusters > 0).length;
+  const fleet = formatCount(scenario.clusters, "clusters");
+  const design =
+    formatCount(management.clusters, "management clusters") + (regions > 1 ? ` in ${regions} regions` : "");
+
+  if (scenario.basis === "guide") return `The guide sizes ${fleet} with ${design}`;
+  if (scenario.managementClusters !== "auto") return `${fleet} on ${design}`;
+  return `${fleet} ${scenario.clusters === 1 ? "needs" : "need"} ${design}`;
+}
+
+/** Returns the reason why the plan cannot be built or exceeds a limit, or "" if there is none. */
+export function describeProblem(planned: Plan, catalog: Catalog): string {
+  const exceeded = planned.limits.find(({status}) => status === "over");
+  return infeasibleText(planned, catalog) || (exceeded ? `Over a limit: ${limitUsed(exceeded)}.` : "");
+}
+
+/** Returns the limit that sets the number of management clusters, or else the closest limit. */
+export function describeConstraint({management, needed, limits, binding}: Plan): string {
+  const strictest = greatest(Object.values(needed), ({managementClusters}) => managementClusters);
+  const deciding = limits.find(({id}) => id === strictest?.limit);
+  if (deciding && management.clusters > 1 && strictest?.managementClusters === management.clusters)
+    return `The limit on ${lowerFirst(deciding.label)} sets the count.`;
+
+  const closest = limits.find(({id}) => id === binding);
+  return closest ? `Closest limit: ${lowerFirst(closest.label)}, at ${formatPercent(closest.utilisation)}.` : "";
+}
+
+/** Compares the plan with the other sizing method: the guide's design for a calculated plan, and the reverse. */
+export function describeOtherSizing(planned: Plan, catalog: Catalog): string {
+  const isGuide = planned.scenario.basis === "guide";
+  const other = plan({...planned.scenario, basis: isGuide ? "demand" : "guide"}, catalog);
+  const tier = catalog.tiers.find(({id}) => id === planned.tier.id)?.label ?? upperFirst(planned.tier.id);
+
+  const subject = isGuide ? "Calculated sizing" : `The NKP scaling guide's ${tier} design`;
+  const clusters = formatCount(other.management.clusters, "management clusters");
+  const vcpu = formatNumber(hardwareOf(other).vcpu.plan);
+  const isOver = other.limits.some(({status}) => status === "over");
+  return `${subject} uses ${clusters} and ${vcpu} vCPU${isOver ? ", and exceeds a limit" : ""}.`;
+}

@@ -1,0 +1,46 @@
+/** Formats money in the display currency. Prices and plans are always in USD, and only what is shown is converted. */
+
+import {formatDecimal, formatNumber} from "./format.js";
+
+export interface Currency {
+  /** An ISO 4217 code such as "EUR", or any other name that the user entered. */
+  readonly code: string;
+  /** The value of 1 USD in this currency. */
+  readonly rate: number;
+}
+
+export const USD: Currency = {code: "USD", rate: 1};
+
+const symbols: Readonly<Record<string, string>> = {USD: "$", EUR: "€", GBP: "£", JPY: "¥", INR: "₹"};
+
+/** Returns the display currency of a scenario, or USD if it sets none. */
+export function displayCurrency({currency = {}}: {readonly currency?: Readonly<Record<string, number>>}): Currency {
+  const [entry] = Object.entries(currency);
+  if (!entry) return USD;
+  const [name, rate] = entry;
+  return {code: /^[a-z]{3}$/i.test(name) ? name.toUpperCase() : name, rate};
+}
+
+/** Formats an amount that is already in the currency, in whole units: "€1,234" or "CHF 1,234". */
+export function formatAmount(amount: number, currency: Currency): string {
+  const whole = Math.round(amount);
+  return `${whole < 0 ? "−" : ""}${prefixOf(currency)}${formatNumber(Math.abs(whole))}`;
+}
+
+/** Converts USD to the currency and formats the result in whole units. */
+export function formatMoney(usd: number, currency: Currency): string {
+  return formatAmount(usd * currency.rate, currency);
+}
+
+/** Converts every dollar amount in a message, keeping its number of decimals: "costs $100" becomes "costs €92". */
+export function convertAmounts(text: string, currency: Currency): string {
+  if (currency.code === USD.code) return text;
+  return text.replace(/\$(\d+(?:,\d{3})*)(?:\.(\d+))?/g, (_, whole: string, decimals = "") => {
+    const usd = Number(`${whole.replaceAll(",", "")}.${decimals}`);
+    return prefixOf(currency) + formatDecimal(usd * currency.rate, decimals.length, decimals.length);
+  });
+}
+
+function prefixOf({code}: Currency): string {
+  return Object.hasOwn(symbols, code) ? (symbols[code] as string) : `${code}\u00a0`;
+}
