@@ -16,27 +16,27 @@ stringData:
     objstore.yaml: |
       type: S3
       config:
-        bucket: ${OBJECT_STORE_BUCKET}
+        bucket: "${OBJECT_STORE_BUCKET}"
         endpoint: s3.${AWS_REGION}.amazonaws.com
-        region: ${AWS_REGION}
+        region: "${AWS_REGION}"
         aws_sdk_auth: true
   ((if gcp)):
     objstore.yaml: |
       type: GCS
       config:
-        bucket: ${OBJECT_STORE_BUCKET}
+        bucket: "${OBJECT_STORE_BUCKET}"
   ((if azure)):
     objstore.yaml: |
       type: AZURE
       config:
-        storage_account: ${AZURE_STORAGE_ACCOUNT}
-        container: ${OBJECT_STORE_BUCKET}
+        storage_account: "${AZURE_STORAGE_ACCOUNT}"
+        container: "${OBJECT_STORE_BUCKET}"
   ((if own)):
     objstore.yaml: |
       type: S3
       config:
-        bucket: ${OBJECT_STORE_BUCKET}
-        endpoint: ${OBJECT_STORE_ENDPOINT}
-        access_key: ${OBJECT_STORE_ACCESS_KEY}
-        secret_key: ${OBJECT_STORE_SECRET_KEY}
+        bucket: "${OBJECT_STORE_BUCKET}"
+        endpoint: "${OBJECT_STORE_ENDPOINT}"
+        access_key: "${OBJECT_STORE_ACCESS_KEY}"
+        secret_key: "${OBJECT_STORE_SECRET_KEY}"
         bucket_lookup_type: path

@@ -16,12 +16,23 @@ const WIDTH = 110;
 const isFlow = (node: unknown) => isCollection(node) && node.flow;
 
 /**
+ * Returns whether Go's YAML parser, which Kubernetes uses, reads the text as a number. It accepts more than either YAML
+ * version: underscores anywhere, and a base prefix in either case or with a sign.
+ */
+function isGoNumber(text: string): boolean {
+  const number = /^[-+]?(?:0x[\da-f]+|0o[0-7]+|0b[-+]?[01]+|(?:\.\d+|\d+(?:\.\d*)?)(?:e[-+]?\d+)?)$/i;
+  return number.test(text.replaceAll("_", ""));
+}
+
+/**
  * What fits a line stands in one, in brackets; never a whole document, which Kustomize would take for JSON. Readers of YAML 1.1
  * take no colon or question mark there without quotes.
  */
 function yamlDocument(content: object): Document {
-  const document = new Document(content, {aliasDuplicateObjects: false});
+  // Kubernetes reads YAML 1.1, where an unquoted no, on, 1_000, 1:30 or 2026-01-01 is not a string.
+  const document = new Document(content, {aliasDuplicateObjects: false, compat: "yaml-1.1"});
   visit(document, (_, node, path) => {
+    if (isScalar(node) && typeof node.value === "string" && isGoNumber(node.value)) node.type = Scalar.QUOTE_DOUBLE;
     if (isScalar(node) && /[:?]/.test(String(node.value)) && path.some(isFlow)) node.type = Scalar.QUOTE_DOUBLE;
     if (!isCollection(node) || path.length < 2) return;
     const text = JSON.stringify(node).replaceAll('"', "");

@@ -11,7 +11,7 @@ import {type ConfigContext, type FleetContext, variable} from "../context.js";
 import {metricsLabels} from "../monitoring/prometheus.js";
 import {makesClusters} from "../providers.js";
 import {clusterApi} from "../versions.js";
-import {filledIn, kustomization, objectsOf, type Places, scriptFile, templateYaml, toYaml} from "../yaml.js";
+import {filledIn, kustomization, objectsOf, type Places, scriptFile, templateYaml} from "../yaml.js";
 import {addonLabels, addonLines, addonsOf} from "./addons.js";
 import {startupTime} from "./creation.js";
 import {type ClusterSize, templateSizes} from "./sizes.js";
@@ -272,7 +272,7 @@ function byTarget(
 /** Kustomize takes the object from the target; kind and name of the patch are not looked at. */
 const patchOf = ({fields, ...target}: {readonly fields?: object}) => ({target, patch: patchText(fields)});
 const patchText = ({metadata, ...fields}: {readonly metadata?: object; readonly $patch?: string} = {}) =>
-  toYaml({apiVersion: "v1", kind: "any", metadata: {name: "any", ...metadata}, ...fields});
+  templateYaml([{apiVersion: "v1", kind: "any", metadata: {name: "any", ...metadata}, ...fields}]);
 
 function healthChecks({id, title, controlPlaneMachines, workers}: ClusterSize, makers: ClusterContext): ConfigFile {
   const name = variable("CLUSTER_NAME");
