@@ -2,6 +2,8 @@
 # Asks the Prometheus of one management cluster what Headroom holds against its plan for FLEET.
 # Usage: bash headroom-promql.sh http://127.0.0.1:9090 [headroom-answers.json]
 # PROMETHEUS_TOKEN is sent as a bearer token where it is set. It reads only, and needs curl.
+# The queries select cluster="" to exclude series that workload clusters forward. If the management cluster's own series
+# have a cluster label, set PROMETHEUS_CLUSTER to its value.
 set -euo pipefail
 
 prometheus="${1:?the address of Prometheus, such as http://127.0.0.1:9090}"
@@ -10,7 +12,8 @@ separator="{"
 
 ask() {
   local answer
-  answer="$(request "$2" || true)"
+  local unlabeled='cluster=""' labeled="cluster=\"${PROMETHEUS_CLUSTER:-}\""
+  answer="$(request "${2//$unlabeled/$labeled}" || true)"
   case "$answer" in
     "{"*) ;;
     *) answer='{"status":"error","errorType":"curl","error":"Prometheus did not answer"}' ;;

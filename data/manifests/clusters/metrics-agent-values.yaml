@@ -8,6 +8,15 @@ grafana:
   enabled: false
 defaultRules:
   create: false
+# kubeadm binds the metrics of these four components to 127.0.0.1, so their targets would always be down.
+kubeControllerManager:
+  enabled: false
+kubeEtcd:
+  enabled: false
+kubeProxy:
+  enabled: false
+kubeScheduler:
+  enabled: false
 prometheus:
   agentMode: true
   prometheusSpec:

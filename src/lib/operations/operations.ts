@@ -5,6 +5,7 @@ import type {Plan} from "../plan/plan.js";
 import {usesThanos} from "../sizing/figures.js";
 import {inPieces} from "../text/fill.js";
 import {jsonOrNothing} from "../text/parse.js";
+import {excludeForwardedSeries} from "../text/promql.js";
 import {planValues} from "./values.js";
 
 export type StepGroup = ReturnType<typeof stepLists>[number]["groups"][number];
@@ -12,13 +13,17 @@ export type StepGroup = ReturnType<typeof stepLists>[number]["groups"][number];
 /** All that there is to do for a plan: the action plan of its tier, the checklist of a test, and S000's phases by clusters. */
 export function stepLists(plan: Plan, tables: Operations, catalog: Catalog) {
   const valueFor = planValues(plan, tables, catalog);
+  const queryFor = (id: StepRow["query"]) => {
+    const row = tables.queries.find((query) => query.id === id);
+    return row && excludeForwardedSeries(row.expr, plan.scenario);
+  };
   const stepsIn = (phase: string) =>
     tables.steps
       .filter((step) => step.phase === phase && appliesTo(plan, step))
       .map(({id, title, text, command, query}) => ({
         id,
         title,
-        command: command || tables.queries.find((row) => row.id === query)?.expr,
+        command: command || queryFor(query),
         text: inPieces(text, (name) => valueFor(name).filling).map((piece) => ({
           text: piece.text,
           path: piece.name && valueFor(piece.name).path

@@ -4,8 +4,12 @@ import type {Plan} from "../plan/plan.js";
 import {withWindows} from "../sizing/targets.js";
 import {formatCount} from "../text/format.js";
 import {isObject} from "../text/parse.js";
+import {addMatcher, LOCAL_SERIES_MATCHER} from "../text/promql.js";
 import {type JsonDocument, readDocuments} from "./result-file.js";
 import type {VerifyTables} from "./tables.js";
+
+/** Excludes forwarded series for every plan, because the script is often printed before the fleet is known. */
+const localQuery = (query: string): string => addMatcher(query, LOCAL_SERIES_MATCHER);
 
 /** A script that asks a Prometheus every query and writes the answers into one file, as `readPrometheus` takes it. */
 export function promqlScript(
@@ -14,7 +18,7 @@ export function promqlScript(
   catalog: Catalog
 ): string {
   const fleet = `${formatCount(scenario.clusters, "clusters")} and ${formatCount(scenario.machines, "machines")}`;
-  const asked = queries.map(({id, query}) => `ask ${id} '${withWindows(query, scenario, catalog)}'`);
+  const asked = queries.map(({id, query}) => `ask ${id} '${withWindows(localQuery(query), scenario, catalog)}'`);
   return script.replace("FLEET", fleet).replace("QUERIES", () => asked.join("\n"));
 }
 
@@ -69,7 +73,7 @@ export function readPrometheus(text: string, queries: readonly Query[], fileName
 function answersIn(named: readonly [string, unknown][], queries: readonly Query[]): Answers[] {
   const sets: Map<string, Answer>[] = [];
   for (const [name, content] of named) {
-    const query = queries.find(({id, query}) => id === name || query === name);
+    const query = queries.find(({id, query}) => id === name || query === name || localQuery(query) === name);
     if (!query) continue;
     if (sets.every((set) => set.has(query.id))) sets.push(new Map());
     sets.find((set) => !set.has(query.id))?.set(query.id, readAnswer(content));

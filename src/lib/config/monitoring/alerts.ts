@@ -5,6 +5,7 @@ import type {Metric} from "../../catalog/vocabulary.js";
 import {isMetricAvailable} from "../../plan/plan.js";
 import {rollout} from "../../rollout/rollout.js";
 import {withWindows} from "../../sizing/targets.js";
+import {excludeForwardedSeries} from "../../text/promql.js";
 import {batchTimes} from "../clusters/creation.js";
 import {type ConfigFile, type ConfigValue, plannedValue} from "../config-file.js";
 import {type FleetContext, largestDemand, sixDigits} from "../context.js";
@@ -44,7 +45,8 @@ export function alertRules(context: FleetContext): AlertRule[] {
 const STATE_METRIC = /\bcapi_(?:cluster|machine)(?!_cache)[a-z]*_[a-z_]*[a-z]/g;
 
 function ruleOf(row: AlertRow, context: FleetContext) {
-  const expr = withWindows(row.expr, context.plan.scenario, context.catalog);
+  const {scenario} = context.plan;
+  const expr = excludeForwardedSeries(withWindows(row.expr, scenario, context.catalog), scenario);
   const inTable = alertBoundOf(row.expr);
   const found = inTable === undefined ? undefined : thresholds[row.id]?.(context, inTable);
   const written = {

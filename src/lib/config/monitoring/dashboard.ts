@@ -2,6 +2,7 @@ import type {Panel} from "../../catalog/flag-schemas.js";
 import {fileIn} from "../../catalog/flags.js";
 import {isMetricAvailable} from "../../plan/plan.js";
 import {withWindows} from "../../sizing/targets.js";
+import {addMatcher, excludeForwardedSeries} from "../../text/promql.js";
 import {type ConfigFile, configFile} from "../config-file.js";
 import {CLUSTER_LABEL, type FleetContext, largestDemand} from "../context.js";
 import {filledIn, type Places, plannedValues} from "../yaml.js";
@@ -37,7 +38,8 @@ export function dashboardFile(context: FleetContext, isServed = (_expr: string) 
 export function panelQuery({id}: Pick<Panel, "id">, {operations, plan, catalog}: FleetContext): string {
   const row = operations.queries.find((query) => query.id === id);
   if (!row) throw new Error(`operations/queries.yaml: no row ${id}`);
-  return inSelectors(withWindows(row.expr, plan.scenario, catalog), `${CLUSTER_LABEL}=~"$cluster"`);
+  const query = excludeForwardedSeries(withWindows(row.expr, plan.scenario, catalog), plan.scenario);
+  return addMatcher(query, `${CLUSTER_LABEL}=~"$cluster"`);
 }
 
 /** Panels turn red beyond what the management clusters carry, at the machines that the plan has for each cluster. */
@@ -49,10 +51,4 @@ function boundPlaces(context: FleetContext): Places {
   const {id, etcdAlarmMB} = largestDemand(context);
   const bytes = alarm ? Number(alarm.value) * 1_073_741_824 : etcdAlarmMB.likely * 1e6;
   return {...alarm, alarm, id, bytes, clusters, machines, moreClusters: clusters + 1, moreMachines: machines + 1};
-}
-
-const METRIC = /\b(?:capi|controller_runtime|workqueue|container|etcd|apiserver)_\w+(\{)?/g;
-
-export function inSelectors(expr: string, matcher: string): string {
-  return expr.replace(METRIC, (name, brace?: string) => (brace ? `${name}${matcher}, ` : `${name}{${matcher}}`));
 }

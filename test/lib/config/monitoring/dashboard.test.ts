@@ -3,7 +3,8 @@ import {writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {expect, test} from "vitest";
 import {stringify} from "yaml";
-import {dashboardFile, inSelectors, panelQuery} from "../../../../src/lib/config/monitoring/dashboard.js";
+import {dashboardFile, panelQuery} from "../../../../src/lib/config/monitoring/dashboard.js";
+import {addMatcher} from "../../../../src/lib/text/promql.js";
 import {everyCase, fleetContextFor} from "../../../fleet-context.js";
 import {operations} from "../../../library.js";
 import {folderOfTest} from "../../../temporary.js";
@@ -32,7 +33,7 @@ test("panelQuery(every panel and every query of operations) parses, by promtool,
   const context = fleetContextFor({clusters: 300});
   const queries = [
     ...context.tables.panels.map((panel) => panelQuery(panel, context)),
-    ...operations.queries.map(({expr}) => inSelectors(expr, 'management_cluster=~"mc1"'))
+    ...operations.queries.map(({expr}) => addMatcher(expr, 'management_cluster=~"mc1"'))
   ];
   const rules = queries.map((expr, index) => ({record: `panel:${index}`, expr: expr.replaceAll("$cluster", "mc1")}));
   const file = join(folder, "panels.yaml");
@@ -46,13 +47,4 @@ test("panelQuery(scraped every five minutes) has windows of four samples", () =>
   const windows = [...text.matchAll(/\[(\w+)\]/g)].map(([, window]) => window);
   expect(windows.length).toBeGreaterThan(2);
   expect(new Set(windows)).toEqual(new Set(["20m"]));
-});
-
-test("inSelectors(query) reaches every selector and no function or label", () => {
-  const matcher = 'c="a"';
-  expect(inSelectors("count(capi_cluster_info)", matcher)).toBe('count(capi_cluster_info{c="a"})');
-  expect(inSelectors("sum by (name) (rate(workqueue_depth[5m]))", matcher)).toBe(
-    'sum by (name) (rate(workqueue_depth{c="a"}[5m]))'
-  );
-  expect(inSelectors('etcd_a{x="y"} / etcd_b', matcher)).toBe('etcd_a{c="a", x="y"} / etcd_b{c="a"}');
 });

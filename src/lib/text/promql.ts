@@ -1,0 +1,47 @@
+// Rewrites the series selectors of PromQL queries.
+
+/**
+ * Matches only the management cluster's own series. The agent in each workload cluster adds the label `cluster` to every
+ * series that it forwards, and an empty value matches series without the label.
+ */
+export const LOCAL_SERIES_MATCHER = 'cluster=""';
+
+const STRING = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`/.source;
+const MATCHERS = `\\{(?:${STRING}|[^}"'\`])*\\}`;
+
+/** Tokens that can contain a word which is not a metric name. */
+const NOT_A_SELECTOR = [
+  STRING,
+  /\[[^\]]*\]/.source, // a range or subquery
+  /\d[\w.]*/.source, // a number or duration
+  /(?:by|without|on|ignoring|group_left|group_right)\s*\([^)]*\)/.source, // a list of labels
+  /(?:and|or|unless|bool|offset|atan2|group_left|group_right|Inf|NaN)\b/.source, // a keyword
+  /\w+(?=\s*\(|\s+(?:by|without)\b)/.source // a function or aggregation
+].join("|");
+
+const TOKEN = new RegExp(`(${NOT_A_SELECTOR})|([a-zA-Z_:][\\w:]*)(?:\\s*(${MATCHERS}))?|(${MATCHERS})`, "g");
+
+/**
+ * Adds a label matcher, such as `job="etcd"`, to every selector of the query. A selector that already has a matcher for
+ * that label is left unchanged.
+ */
+export function addMatcher(query: string, matcher: string): string {
+  const [label] = matcher.split(/[=!]/);
+  const sameLabel = new RegExp(`(?:^|,)\\s*${label}\\s*[=!]`);
+
+  return query.replace(TOKEN, (token, other?: string, metric = "", afterMetric?: string, withoutMetric?: string) => {
+    if (other !== undefined) return token;
+
+    const matchers = (afterMetric ?? withoutMetric ?? "{}").slice(1, -1).trim();
+    if (sameLabel.test(matchers.replace(new RegExp(STRING, "g"), '""'))) return token;
+    return `${metric}{${matchers ? `${matcher}, ${matchers}` : matcher}}`;
+  });
+}
+
+/**
+ * Restricts a query to the management cluster's own series if the plan centralizes metrics. Other plans keep the query,
+ * because an existing Prometheus may put a `cluster` label on its own series.
+ */
+export function excludeForwardedSeries(query: string, scenario: {readonly centraliseMetrics: boolean}): string {
+  return scenario.centraliseMetrics ? addMatcher(query, LOCAL_SERIES_MATCHER) : query;
+}
