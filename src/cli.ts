@@ -9,7 +9,7 @@ import {messageOf, withoutControl} from "./lib/text/parse.js";
 import {fileFailure} from "./system/file-failure.js";
 import {parallelLines} from "./system/parallel-lines.js";
 import {INPUT, readFile, readTableFile} from "./system/read-file.js";
-import {fileNames, readFolder} from "./system/read-folder.js";
+import {fileNames, readFileIfPresent, readFolder} from "./system/read-folder.js";
 import {writeFiles} from "./system/write-files.js";
 import {writeLines} from "./system/write-lines.js";
 import {OutputError, writeOutput} from "./system/write-output.js";
@@ -35,6 +35,7 @@ async function main(args: readonly string[]): Promise<void> {
     },
     tables: () => configTables(tables),
     folder: (directory) => readFolder(fromHere(directory)),
+    readIfPresent: (directory, path) => readFileIfPresent(fromHere(directory), path),
     filesIn: (path) => fileNames(fromHere(path))?.map((name) => join(path, name)),
     write: writeOut,
     serve: async (place) => (await import("./system/serve-site.js")).serveSite(place),
@@ -50,9 +51,9 @@ async function main(args: readonly string[]): Promise<void> {
   process.exitCode = code;
 }
 
-function writeOut(directory: string, files: readonly ConfigFile[], force: boolean): void {
+function writeOut(directory: string, files: readonly ConfigFile[], force: boolean): string | undefined {
   try {
-    writeFiles(fromHere(directory), files, {force});
+    return writeFiles(fromHere(directory), files, {force});
   } catch (error) {
     throw new Error(`--out ${directory}: ${fileFailure(error, "written")}`);
   }

@@ -78,7 +78,9 @@ async function headroom(args: readonly string[], files: Map<string, string>) {
   const read = (file: string, most?: number) => files.get(file) ?? readFile(file, most);
   const write = (folder: string, written: readonly ConfigFile[]) => {
     for (const {path, text} of written) files.set(`${folder}/${path}`, text);
+    return undefined;
   };
+  const readIfPresent = (folder: string, path: string) => files.get(`${folder}/${path}`);
   const folder = (name: string) =>
     new Map(
       [...files].flatMap(([file, text]) => (file.startsWith(`${name}/`) ? [[file.slice(name.length + 1), text]] : []))
@@ -91,7 +93,7 @@ async function headroom(args: readonly string[], files: Map<string, string>) {
       over,
       stream,
       exitCode: code = exitCode("failed")
-    } = await run(command, catalog, cliFiles({read, say, write, folder}));
+    } = await run(command, catalog, cliFiles({read, say, write, folder, readIfPresent}));
     let rows = "";
     for await (const line of stream?.lines ?? []) rows += line;
     for (const note of stream?.notes() ?? []) say(note);

@@ -29,11 +29,9 @@ echo "$CLUSTER_NAME, with $control_planes control-plane machines and $workers wo
 ((if sendsMetrics)) ./metrics.sh "$namespace" "$CLUSTER_NAME"
 
 by_template() {
-  local folder=clusters
-  if [[ -e clusters/upstream/$size ]]; then
-    folder=clusters/upstream
-    if [[ ! -e $folder/template-$size.yaml ]]; then $folder/build.sh "$provider_version"; fi
-  fi
+  local folder=clusters/upstream # rebuilt every time: the plan, the provider version and your values can all change
+((if sizesWithOwnTemplate))   case $size in ((sizesWithOwnTemplate))) folder=clusters ;; esac
+  if [[ $folder == clusters/upstream ]]; then $folder/build.sh "$provider_version"; fi
   if [[ -e $folder/credentials.yaml ]]; then
     "$clusterctl" generate yaml --from $folder/credentials.yaml | "${apply[@]}" -n "$namespace"
   fi

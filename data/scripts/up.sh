@@ -74,7 +74,7 @@ if [[ -z $bare$has_prometheus && $defaults != *true* ]]; then lacks "a default S
 ((if hasOwnEtcd))   members=$(grep -v '^#' "$site/etcd-metrics.yaml" | grep -oE '(\[[0-9a-f:]+\]|[[:alnum:].-]+):2381') || lacks "the members of etcd in $site/etcd-metrics.yaml"
 ((if hasOwnEtcd))   for member in $members; do
 ((if hasOwnEtcd))     if [[ $member == etcd-*.example.com:* ]]; then
-((if hasOwnEtcd))       lacks "a host of etcd in place of ${member%:*} in $site/etcd-metrics.yaml: README.md says how it is started"
+((if hasOwnEtcd))       lacks "a host of etcd in place of ${member%:*} in $site/etcd-metrics.yaml: set it in values.sh and regenerate, as README.md describes"
 ((if hasOwnEtcd))     elif [[ -z ${ETCD_UNREACHABLE:-} ]] && ! curl --silent --fail --max-time 10 --output /dev/null "http://$member/health"; then
 ((if hasOwnEtcd))       lacks "a healthy member of etcd at $member, by curl (ETCD_UNREACHABLE=1 where only the cluster reaches it)"
 ((if hasOwnEtcd))     fi
@@ -123,7 +123,7 @@ else
   else
     say "Nobody is told of alerts: they need ALERTS_CHAT_URL, ALERTS_ON_CALL_URL and ALERTS_HEARTBEAT_URL."
   fi
-  if [[ -e metrics.sh ]]; then ./metrics.sh; fi
+((if hasMetricsScript))   ./metrics.sh
   for file in management/objects.yaml "$site"/{prometheus,etcd-metrics,thanos-sidecar}.yaml; do
     if [[ -e $file ]]; then "${apply[@]}" -f "$file"; fi
   done

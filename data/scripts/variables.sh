@@ -1,8 +1,9 @@
 # The variables of all scripts and templates.
 #
-# shellcheck shell=bash disable=SC2034,SC2317
+# shellcheck shell=bash disable=SC1091,SC2034,SC2317
 
-# Fill in what is yours, between :- and the bracket; what the environment has counts more.
+# Set your values in values.sh, in the format below. A variable that is set in the environment takes precedence.
+if [[ -e ${BASH_SOURCE[0]%variables.sh}values.sh ]]; then . "${BASH_SOURCE[0]%variables.sh}values.sh"; fi
 ((variables))
 
 # From the plan
@@ -23,6 +24,6 @@ for name in "${needed_here[@]}"; do
   if [[ -z ${!name} ]]; then empty+=" $name"; fi
 done
 if [[ -n $empty ]]; then
-  echo "variables.sh: no value yet for$empty" >&2
+  echo "Set in values.sh or the environment (see variables.sh):$empty" >&2
   return 1 2>/dev/null || exit 1 # a shell that reads it stays
 fi

@@ -1,4 +1,4 @@
-import {type Dirent, readdirSync} from "node:fs";
+import {type Dirent, existsSync, readdirSync} from "node:fs";
 import {join} from "node:path";
 import {messageOf} from "../lib/text/parse.js";
 import {fileFailure} from "./file-failure.js";
@@ -20,6 +20,16 @@ export function readFolder(directory: string): ReadonlyMap<string, string> {
       }
     })
   );
+}
+
+/** Returns the text of a file below a directory, or undefined if the file does not exist. */
+export function readFileIfPresent(directory: string, path: string): string | undefined {
+  const file = join(directory, path);
+  try {
+    return existsSync(file) ? readFile(file) : undefined;
+  } catch (error) {
+    throw new Error(`${path} ${messageOf(error)}`);
+  }
 }
 
 /** The names of the files in a folder but for hidden ones, sorted; undefined for what is no folder that can be read. */

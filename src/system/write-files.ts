@@ -1,30 +1,36 @@
 import {existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync} from "node:fs";
 import {dirname, isAbsolute, join, relative, resolve, sep} from "node:path";
 import type {ConfigFile} from "../lib/config/config-file.js";
+import {BACKUPS, backUpFiles} from "./back-up-files.js";
 
 /**
  * Writes files below a directory, which is created; scripts are executable. Everything is written beside it first and then
  * moved, so that nothing stands there half. Nothing is written through a symbolic link.
  *
+ * @returns the folder with copies of the replaced files, relative to the directory, or undefined if none changed
  * @throws Error with one line that names what is in the way
  */
 export function writeFiles(
   directory: string,
-  files: readonly Pick<ConfigFile, "path" | "text" | "language">[],
+  files: readonly Pick<ConfigFile, "path" | "text" | "language" | "isPrivate">[],
   {force = false} = {}
-): void {
+): string | undefined {
   if (!force && !isEmpty(directory)) throw new Error("is not empty: choose another, or add --force to write into it");
   const placed = files.map((file) => ({...file, target: targetOf(directory, file.path)}));
   for (const {target} of placed) refuseLinks(directory, target);
+  refuseLinks(directory, resolve(directory, BACKUPS));
   const isThere = existsSync(directory);
   const partial = isThere ? join(directory, PARTIAL) : `${resolve(directory)}${PARTIAL}`;
   try {
-    for (const {path, text, language} of files) {
+    for (const {path, text, language, isPrivate} of files) {
+      const mode = language === "shell" ? 0o755 : 0o644;
       makeFolder(dirname(join(partial, path)));
-      writeFileSync(join(partial, path), text, {mode: language === "shell" ? 0o755 : 0o644});
+      writeFileSync(join(partial, path), text, {mode: isPrivate ? 0o600 : mode});
     }
+    const backup = backUpFiles(directory, files);
     if (isThere) for (const {path, target} of placed) move(join(partial, path), target);
     else renameSync(partial, directory);
+    return backup;
   } finally {
     rmSync(partial, {recursive: true, force: true});
   }

@@ -20,7 +20,7 @@ import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {buildProgram} from "../../scripts/laboratory/go-programs.js";
 import type {Manifest} from "../../scripts/laboratory/kubernetes.js";
 import {openWorkspace, waitUntil} from "../../scripts/laboratory/processes.js";
-import {filesFor} from "../../src/lib/config/files.js";
+import {planFolderUpdate} from "../../src/lib/config/user-values/update-folder.js";
 import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
 import {writeFiles} from "../../src/system/write-files.js";
 import {fleetContextFor} from "../fleet-context.js";
@@ -57,22 +57,20 @@ const MORE: Partial<Record<ShippingProvider, ScenarioInput>> = {
   vsphere: {platform: "flux", centraliseMetrics: true, managementClusters: 2}
 };
 
-/** A fleet's folder, and a shell there of somebody who has its secrets, and takes the examples of variables.sh for the rest. */
+/** A fleet's folder, and a shell there of somebody who has its secrets, and takes the examples of values.sh for the rest. */
 function fleetOf(name: string, input: ScenarioInput, wanted: string[] = []) {
   const folder = join(workspace.folder, name);
   const fleet = {clusters: 20, machines: 400, platform: "argo-cd", capiVersion: "v1.14", ...input} as const;
-  writeFiles(folder, filesFor(fleetContextFor(fleet), wanted));
+  writeFiles(folder, planFolderUpdate(fleetContextFor(fleet), wanted, () => undefined).files);
   const read = (path: string) => readFileSync(join(folder, path), "utf8");
   const secrets: Record<string, string> = {};
   const needed = /^needed_here=\((.*)\)/m.exec(read("variables.sh"))?.[1]?.split(" ") ?? [];
-  const filled = read("variables.sh").replace(
-    /^# (.*)\nexport (\w+)=.*:-\}"$/gm,
-    (lines, about: string, id: string) => {
-      if (about.includes("Secret:")) secrets[id] = id.endsWith("_URL") ? `https://example.com/${SECRET}` : SECRET;
-      const example = /.*, such as (.*?)\.(?: See:|$)/.exec(about)?.[1] ?? valueFor(id);
-      return id in secrets || !needed.includes(id) ? lines : lines.replace(/\}"$/, () => `${example}}"`);
-    }
-  );
+  const filled = read("values.sh").replace(/^# (.*)\nexport (\w+)=.*:-\}"$/gm, (lines, about: string, id: string) => {
+    if (about.includes(" Default: ")) return lines;
+    if (about.includes("Secret:")) secrets[id] = id.endsWith("_URL") ? `https://example.com/${SECRET}` : SECRET;
+    const example = /.*, such as (.*?)\.(?: See:|$)/.exec(about)?.[1] ?? valueFor(id);
+    return id in secrets || !needed.includes(id) ? lines : lines.replace(/\}"$/, () => `${example}}"`);
+  });
   writeFileSync(`${folder}.filled`, filled);
   writeFileSync(`${folder}.cloud`, "");
   const own = {
@@ -299,7 +297,7 @@ describe.skipIf(inject("leftOut"))("the whole way", {retry: 0, timeout: 1_200_00
     kind = await startManagementCluster(ofKind);
     const fleet = fleetOf("first-management-cluster", {provider: "vsphere"}, ["bootstrap"]);
     await kind.addNodes([{count: 1, vcpu: 4, memoryGiB: 8}], false);
-    await fleet.run("$EDITOR variables.sh");
+    await fleet.run("$EDITOR values.sh");
     const address = {CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.5"};
     expect(await fleet.runStopped("./management.sh", kind, address)).toBeGreaterThan(20);
     const names = async (cluster: ManagementCluster) =>

@@ -1,5 +1,5 @@
-# One Application for each management cluster. Put the address of your repository in. Deleting it leaves the clusters as they
-# are, and nothing is pruned by itself: a Cluster object that vanishes takes its machines along.
+# One Application for each management cluster. The repository is GIT_REPOSITORY_URL in values.sh. Deleting the ApplicationSet
+# leaves the clusters as they are, and nothing is pruned by itself: a Cluster object that vanishes takes its machines along.
 
 apiVersion: argoproj.io/v1alpha1
 kind: ApplicationSet
@@ -24,17 +24,17 @@ spec:
       project: management-clusters
       ((if hasTree)):
         source:
-          repoURL: https://git.example.com/fleet.git
+          repoURL: ((repository))
           targetRevision: main
           path: "{{.path}}"
       ((if !hasTree)):
         sources:
-          - repoURL: https://git.example.com/fleet.git
+          - repoURL: ((repository))
             targetRevision: main
             path: management
             directory:
               recurse: true
-          - repoURL: https://git.example.com/fleet.git
+          - repoURL: ((repository))
             targetRevision: main
             path: "{{.path}}"
             directory:

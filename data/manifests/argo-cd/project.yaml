@@ -8,7 +8,7 @@ metadata:
 spec:
   description: What management clusters get from the fleet repository
   sourceRepos:
-    - https://git.example.com/fleet.git
+    - ((repository))
   destinations:
     - ((each sites)):
         name: ((name))

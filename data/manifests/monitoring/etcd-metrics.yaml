@@ -1,5 +1,5 @@
-# Metrics of the etcd of ((id)), which runs outside of its cluster: without them every alert on etcd stays silent. Put in
-# the addresses of its members, where etcd/start-member.sh serves them on port 2381.
+# Metrics of the etcd of ((id)), which runs outside of its cluster: without them every alert on etcd stays silent. The
+# targets are ((targetsVariable)) in values.sh. etcd/start-member.sh serves metrics on port 2381.
 apiVersion: monitoring.coreos.com/v1alpha1
 kind: ScrapeConfig
 metadata:

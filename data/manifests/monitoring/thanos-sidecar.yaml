@@ -1,5 +1,5 @@
 # Lets Thanos Query read each replica of the Prometheus of ((id)) from another cluster: put the addresses of these load
-# balancers into the ConfigMap thanos-endpoints. Only who has a certificate of the Secret thanos-ca gets in. Where nothing
+# balancers into THANOS_SIDECARS_* in values.sh. Only who has a certificate of the Secret thanos-ca gets in. Where nothing
 # gives out load balancers, as on hosts of your own, install MetalLB or the like.
 apiVersion: cert-manager.io/v1
 kind: Issuer

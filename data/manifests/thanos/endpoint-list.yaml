@@ -2,7 +2,7 @@
 endpoints:
   - address: ((store))
   - ((each sidecars)):
-      address: thanos-sidecar-((pod)).((id)).example.com:10901
+      address: ((address))
       client_config:
         server_name: thanos-sidecar.((id))
         tls_config:

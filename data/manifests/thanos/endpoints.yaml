@@ -1,6 +1,6 @@
 # Where Thanos Query asks: the store gateway for what is older than two hours, each sidecar for the rest, so that one
-# replica of a Prometheus fills the gaps of the other. Put the addresses of the load balancers in; the names of the
-# certificates stay. Thanos has taken certificates for single endpoints since v0.42.
+# replica of a Prometheus fills the gaps of the other. The sidecar addresses are THANOS_SIDECARS_* in
+# values.sh. Thanos has taken certificates for single endpoints since v0.42.
 apiVersion: v1
 kind: ConfigMap
 metadata:

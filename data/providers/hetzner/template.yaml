@@ -43,7 +43,7 @@
   storage: {driver: csi.hetzner.cloud, comesWithCluster: true}
   note: The snapshot of the machines is made beforehand, with kubeadm and containerd. They have public addresses, and no firewall.
   needs:
-    - An image for the Kubernetes version where `variables.sh` asks for one, as a snapshot of https://image-builder.sigs.k8s.io; CAPH's own template installs Kubernetes on Ubuntu at each start.
+    - An image for the Kubernetes version where `values.sh` asks for one, as a snapshot of https://image-builder.sigs.k8s.io; CAPH's own template installs Kubernetes on Ubuntu at each start.
     - A firewall of the project for the label `machine_type`, as the machines have public addresses.
   later:
     - Hetzner answers 3,600 calls an hour for a project. Export the HCLOUD_TOKEN of another project for further clusters, and never change that of a cluster which runs.

@@ -14,6 +14,9 @@ timeout=${TIMEOUT:-75m}
 condition=Available
 namespaces=("fleet-clusters")
 templates=("$template")
+# A template that build.sh wrote can be older than the plan.
+build=$(dirname "$template")/build.sh
+if [[ -x $build ]]; then "$build"; fi
 for file in "$(dirname "$template")/credentials.yaml" "$(dirname "$0")/../clusters/credentials.yaml"; do
   if [[ -e $file ]]; then
     templates=("$file" "$template")

@@ -1,9 +1,10 @@
 import type {ConfigTables} from "../catalog/tables.js";
 import {type CheckVersions, checkText} from "../config/check/check.js";
-import type {ConfigVersions} from "../config/context.js";
-import {fileChanges, filesFor, partsIn} from "../config/files.js";
+import type {ConfigVersions, FleetContext} from "../config/context.js";
+import {fileChanges, filesFor} from "../config/files.js";
 import {configHeadline, configNotices} from "../config/notices.js";
 import {partNames} from "../config/parts.js";
+import {planFolderUpdate, type ReadFile} from "../config/user-values/update-folder.js";
 import {type ChosenVersions, chosenComponents, readVersion, versionsFor} from "../config/versions.js";
 import {changesText, checkedText, configText} from "../export/terminal.js";
 import {isGrowing} from "../growth/fleet.js";
@@ -33,22 +34,53 @@ export async function config(call: Call): Promise<Answer> {
   if (check !== undefined) return checked(command, check, {...versions, asked: askedOf(command)}, io);
   const context = {plan: planned, catalog, tables, versions, operations: io.operations, actions};
   const wanted = (command.with ?? []).map((part) => naming("--with", () => oneOf(partNames, part)));
-  if (diff !== undefined) {
-    const before = await reading(`--diff ${diff}`, () => io.folder(diff));
-    if (!before.size) throw new Error(`--diff ${diff}: holds no configuration`);
-    const changes = fileChanges(before, filesFor(context, [...wanted, ...partsIn(new Set(before.keys()), context)]));
-    const isJson = command.format === "json";
-    return {output: isJson ? json({schema: "headroom.config-diff/1", changes}) : `${changesText(changes)}\n`};
-  }
+  if (diff !== undefined) return diffFolder(diff, context, wanted, call);
+  if (out !== undefined) return writeFolder(out, context, wanted, call);
   const files = filesFor(context, wanted);
   const notices = configNotices(context);
-  if (out === undefined) {
-    const managementCluster = planned.ladder.largestManagementCluster;
-    const {scenario} = planned;
-    return {output: json({schema: "headroom.config/1", versions, scenario, managementCluster, notices, files})};
+  const managementCluster = planned.ladder.largestManagementCluster;
+  const {scenario} = planned;
+  return {output: json({schema: "headroom.config/1", versions, scenario, managementCluster, notices, files})};
+}
+
+/** Reports what `--out DIRECTORY --force` would change. */
+async function diffFolder(
+  directory: string,
+  context: FleetContext,
+  wanted: readonly string[],
+  {command, files: io}: Call
+): Promise<Answer> {
+  const flag = `--diff ${directory}`;
+  const before = await reading(flag, () => io.folder(directory));
+  if (!before.size) throw new Error(`${flag}: holds no configuration`);
+
+  const read: ReadFile = (path) => io.readIfPresent(directory, path);
+  const {files, keptPaths, notices} = await reading(flag, () => planFolderUpdate(context, wanted, read));
+  const changes = fileChanges(new Map([...before].filter(([path]) => !keptPaths.includes(path))), files);
+
+  if (command.format === "json") return {output: json({schema: "headroom.config-diff/1", changes, notices})};
+  return {output: `${changesText(changes, notices)}\n`};
+}
+
+async function writeFolder(
+  directory: string,
+  context: FleetContext,
+  wanted: readonly string[],
+  {command, files: io}: Call
+): Promise<Answer> {
+  // Without --force the directory must be empty, so there is nothing to read.
+  const force = command.force ?? false;
+  const read: ReadFile = (path) => (force ? io.readIfPresent(directory, path) : undefined);
+  const update = await reading(`--out ${directory}`, () => planFolderUpdate(context, wanted, read));
+
+  const backup = io.write(directory, update.files, force);
+
+  const notices = [...configNotices(context), ...update.notices];
+  if (backup !== undefined) {
+    const message = `The replaced files, with any other edits you made to them, are saved in ${directory}/${backup}.`;
+    notices.push({level: "note", code: "backup", message});
   }
-  io.write(out, files, command.force ?? false);
-  return {output: `${configText(configHeadline(files, context), files, notices, out)}\n`};
+  return {output: `${configText(configHeadline(update.files, context), update.files, notices, directory)}\n`};
 }
 
 function chosenVersions(command: Command, tables: ConfigTables): ChosenVersions {

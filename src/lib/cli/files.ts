@@ -42,9 +42,11 @@ export interface Files {
   readonly operations: Pick<Operations, "alerts" | "queries" | "orders" | keyof ListTables>;
   /** The texts of the files below a directory, by their paths there. */
   readonly folder: (directory: string) => ReadonlyMap<string, string>;
+  /** Returns the text of a file below a directory, or undefined if the file does not exist. */
+  readonly readIfPresent: (directory: string, path: string) => string | undefined;
   readonly filesIn: (path: string) => readonly string[] | undefined;
-  /** Writes files below a directory, which must be empty unless forced. */
-  readonly write: (directory: string, files: readonly ConfigFile[], force: boolean) => void;
+  /** Writes files below a directory, which must be empty unless forced. Returns the backup folder, if it made one. */
+  readonly write: (directory: string, files: readonly ConfigFile[], force: boolean) => string | undefined;
 }
 
 export type PlanLines = (

@@ -85,7 +85,7 @@ export const flags = {
   neededBy: readBy(readDay, "DATE", "plan")`when --format order is needed; by default as soon as it can come`,
   out: text("PATH", "config sweep prices")`
     the directory of config, which must be empty, or the file, which must not exist`,
-  force: toggle("config sweep prices")`overwrite what is there; other files of a directory are kept`,
+  force: toggle("config sweep prices")`overwrite what is there; values.sh and other files of a directory are kept`,
   with: readBy(readNames, "NAME,...", "config")`further files: ((parts)). Without it only the way that the plan takes`,
   diff: text("DIR", "config")`a directory written by --out; prints the lines that would change, and writes nothing`,
   check: text("FILE", "config")`checks the flags of a manifest, list, patch, chart's values, kubeadm's, RKE2's or k3s'

@@ -9,6 +9,8 @@ export interface ConfigFile {
   /** What it is and how it is applied, in a sentence or two. */
   readonly about: string;
   readonly values: readonly ConfigValue[];
+  /** Whether only the owner may read the file, because it can contain secrets. */
+  readonly isPrivate?: boolean;
 }
 
 /** By the ending of the file's name. */

@@ -18,6 +18,7 @@ import {
 import {likelyCalls} from "./controllers/settings.js";
 import {argumentOf, changedOf, defaultOf, setting} from "./flags.js";
 import {instancesOf, type ShippedManager, shippedManagers} from "./providers.js";
+import {ETCD_ENDPOINTS} from "./user-values/address-names.js";
 import {newestApiVersion} from "./versions.js";
 import {manifestFile, scriptFile, settingsOf, toYaml} from "./yaml.js";
 
@@ -98,7 +99,8 @@ function stackedEtcdSettings(context: ConfigContext): ConfigValue[] {
 
 export function kubeadmFile(etcd: "stacked" | "external", context: ConfigContext): ConfigFile {
   const {plan, tables, versions} = context;
-  const endpoints = memberHosts(context, plan.ladder.largestManagementCluster).map((host) => `https://${host}:2379`);
+  const placeholders = memberHosts(context, plan.ladder.largestManagementCluster).map((host) => `https://${host}:2379`);
+  const endpoints = context.addresses?.get(ETCD_ENDPOINTS) ?? placeholders;
   const values =
     etcd === "stacked"
       ? stackedSettings(context)

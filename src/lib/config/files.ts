@@ -36,7 +36,7 @@ import {hasNoKeys, thanosFiles, thanosTree} from "./monitoring/thanos.js";
 import {type PartName, parts} from "./parts.js";
 import {makesClusters} from "./providers.js";
 import {readme} from "./readme.js";
-import {setupScripts} from "./setup.js";
+import {findVariables, type ShellVariable, setupScripts} from "./setup.js";
 import {formatVersions} from "./versions.js";
 import {manifestFile, scriptFile} from "./yaml.js";
 
@@ -122,8 +122,9 @@ function plannedFiles(context: FleetContext): ConfigFile[] {
 export function filesFor(context: FleetContext, wanted: readonly string[] = []): ConfigFile[] {
   const added = parts.map(({name}) => name).filter((name) => wanted.includes(name) || wanted.includes("all"));
   const planned = plannedFiles(context);
+  const variables = context.addresses ? listVariables(context) : findVariables(planned, context);
   const all = [
-    ...setupScripts(planned, added, context),
+    ...setupScripts(variables, added, context),
     ...planned,
     ...added.flatMap((name) => writers[name](context))
   ];
@@ -131,8 +132,13 @@ export function filesFor(context: FleetContext, wanted: readonly string[] = []):
   return [readme(new Set(files.keys()), context), ...[...files.values()].map((file) => withHeader(file, context))];
 }
 
+/** Returns the variables of variables.sh. Any variable inside the user's own addresses is not among them. */
+export function listVariables(context: FleetContext): ShellVariable[] {
+  return findVariables(plannedFiles({...context, addresses: new Map()}), context);
+}
+
 /** The parts that a folder was written with, each by most of its files: some belong to two parts. */
-export function partsIn(paths: ReadonlySet<string>, context: FleetContext): PartName[] {
+export function partsIn(paths: Pick<ReadonlySet<string>, "has">, context: FleetContext): PartName[] {
   const planned = new Set(plannedFiles(context).map(({path}) => path));
   const more = (name: PartName) => writers[name](context).filter(({path}) => !planned.has(path));
   const isThere = (files: readonly ConfigFile[]) => 2 * files.filter(({path}) => paths.has(path)).length > files.length;
@@ -143,6 +149,9 @@ const WIDTH = 116;
 const ORIGIN = "From a plan of Headroom for ";
 
 const isOrigin = (line: string) => line.startsWith(`# ${ORIGIN}`);
+
+/** Returns whether the text has the header of a generated manifest or script. */
+export const isGenerated = (text: string): boolean => text.split("\n").some(isOrigin);
 
 /** Comments on top say what the file is, how it is applied, and which plan it comes from. */
 function withHeader(file: ConfigFile, {plan, catalog, tables, versions}: ConfigContext): ConfigFile {
@@ -178,7 +187,7 @@ export interface FileChange {
 /** Left out are the line with the link, which differs in every file, and files that somebody else put beside them. */
 export function fileChanges(before: ReadonlyMap<string, string>, files: readonly ConfigFile[]): FileChange[] {
   const paths = new Set(files.map(({path}) => path));
-  const gone = [...before].filter(([path, text]) => !paths.has(path) && text.split("\n").some(isOrigin));
+  const gone = [...before].filter(([path, text]) => !paths.has(path) && isGenerated(text));
   return [
     ...files.flatMap(({path, text}): FileChange[] => {
       const old = before.get(path);

@@ -9,6 +9,7 @@ import {
   type Site,
   sitesOf
 } from "./context.js";
+import {GIT_REPOSITORY_URL} from "./user-values/address-names.js";
 import {kustomization, manifestFile} from "./yaml.js";
 
 /** Without the tree Argo CD runs in a management cluster, and a single one is its own, which it calls so. */
@@ -17,7 +18,8 @@ function argoFiles(context: FleetContext, hasTree: boolean): ConfigFile[] {
   const isOwn = !hasTree && all.length === 1;
   const sites = all.map(({id, regionSlug, path}) => ({name: isOwn ? "in-cluster" : id, region: regionSlug, path}));
   const names = ["argo-cd/project.yaml", "argo-cd/application-set.yaml"] as const;
-  return names.map((name) => manifestFile(name, context, {places: {sites, hasTree}}));
+  const repository = context.addresses?.get(GIT_REPOSITORY_URL)?.[0] ?? "https://git.example.com/fleet.git";
+  return names.map((name) => manifestFile(name, context, {places: {sites, hasTree, repository}}));
 }
 
 /**
@@ -56,6 +58,6 @@ export function deliveryFile(path: "argo-cd.yaml" | "flux.yaml", context: FleetC
   if (path === "flux.yaml")
     return manifestFile(path, context, {places: {folders: [{name: "management", path: "management"}, ...sites]}});
   const about =
-    "Has Argo CD apply management/ and the folder of each management cluster. Put the address of your repository in, and run kubectl apply -f argo-cd.yaml. Argo CD has to know each of several clusters by its name: argocd cluster add CONTEXT --name mc2. Nothing is pruned by itself: a Cluster object that vanishes takes its machines along.";
+    "Has Argo CD apply management/ and the folder of each management cluster. Set GIT_REPOSITORY_URL in values.sh, regenerate, and apply this file. Argo CD has to know each of several clusters by its name: argocd cluster add CONTEXT --name mc2. Nothing is pruned by itself: a Cluster object that vanishes takes its machines along.";
   return joinedFile(path, about, argoFiles(context, false));
 }

@@ -25,6 +25,7 @@ import {configNotices} from "./notices.js";
 import {parts} from "./parts.js";
 import {controlPlaneProviderOf} from "./providers.js";
 import {madeSizes} from "./setup.js";
+import {etcdTargetsVariable, sidecarsVariable} from "./user-values/address-names.js";
 import {filledIn, filledText, namesIn, type Places} from "./yaml.js";
 
 /** One page for the files with these paths: what has to be there, the steps in their order, and what comes after. */
@@ -159,6 +160,8 @@ function sitePlaces(context: FleetContext): Places {
   return {
     firstSite,
     site: sites[0]?.path,
+    etcdTargetsVariable: firstSite && etcdTargetsVariable(firstSite),
+    sidecarsVariables: formatList(sites.map(({id}) => `\`${sidecarsVariable(id)}\``)),
     sizedFor: (environments || canary !== undefined) && sites.length > 1 && plan.ladder.largestManagementCluster,
     hasUpgradeOrder: steps.length > 0,
     upgradeOrder: steps.map((step, index) => `${index + 1}. ${escapeMarkdown(upperFirst(step))}.`),

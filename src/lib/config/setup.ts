@@ -1,9 +1,10 @@
 import {fileIn} from "../catalog/flags.js";
+import type {ConfigTables} from "../catalog/tables.js";
 import {usesThanos} from "../sizing/figures.js";
 import {managementMachines, managementSize} from "./bootstrap.js";
 import {clusterTimeout} from "./clusters/creation.js";
 import {type ClusterSize, clusterSizes, templateSizes, workersOf} from "./clusters/sizes.js";
-import {infrastructureOf, upstreamOf} from "./clusters/templates.js";
+import {infrastructureOf, sizesOfOurs, upstreamOf} from "./clusters/templates.js";
 import {bashList, type ConfigFile} from "./config-file.js";
 import {clusterNamespaces, type FleetContext, hasOwnEtcd, installerOf, platformSetupOf, sitesOf} from "./context.js";
 import {accountsOf} from "./control-plane.js";
@@ -12,13 +13,25 @@ import {tunedManagers} from "./controllers/settings.js";
 import {OWN_PROMETHEUS} from "./monitoring/objects.js";
 import type {PartName} from "./parts.js";
 import {controlPlaneProviderOf} from "./providers.js";
+import {formatExport} from "./user-values/assignments.js";
 import {clusterApi, supportOf} from "./versions.js";
 import {filledIn, filledText, namesIn, scriptFile} from "./yaml.js";
 
+/** A variable that the user sets in values.sh or in the environment. */
+export interface ShellVariable {
+  readonly name: string;
+  /** The description above the variable. It ends with the default, if there is one. */
+  readonly comment: string;
+  /** The value if the user sets none, or "". */
+  readonly defaultValue: string;
+  readonly isRequired: boolean;
+  readonly isSecret: boolean;
+}
+
 /** The three steps: variables.sh for what the planned files ask for, up.sh, and cluster.sh where it can make a cluster. */
-export function setupScripts(planned: readonly ConfigFile[], added: readonly PartName[], context: FleetContext) {
+export function setupScripts(variables: readonly ShellVariable[], added: readonly PartName[], context: FleetContext) {
   return [
-    variablesFile(planned, added, context),
+    variablesFile(variables, added, context),
     upScript(context),
     ...(madeSizes(context).length ? [clusterScript(context)] : [])
   ];
@@ -46,6 +59,7 @@ function upScript(context: FleetContext): ConfigFile {
     noRoom: room?.otherwise,
     hasOwnEtcd: hasOwnEtcd(context),
     hasLoadBalancers: usesThanos(plan),
+    hasMetricsScript: usesThanos(plan),
     tools: tools.join(" "),
     accounts: accounts.map(({namespace, name}) => `${namespace}:${name}`).join(" "),
     hostOperator: hosts && `${hosts.namespace} wait deployment ${hosts.deployment}`,
@@ -74,6 +88,9 @@ function clusterScript(context: FleetContext): ConfigFile {
     choice: isOne ? undefined : filledText(fileIn(context.tables.scripts, "choose-namespace.sh"), hosts).trimEnd(),
     roomInOne: isOne && room,
     beforeCluster,
+    sizesWithOwnTemplate: sizesOfOurs(context)
+      .map(({id}) => `"${id}"`)
+      .join(" | "),
     sendsMetrics: context.plan.scenario.centraliseMetrics && usesThanos(context.plan),
     flavor,
     flavorEdit,
@@ -82,10 +99,13 @@ function clusterScript(context: FleetContext): ConfigFile {
   return scriptFile(installerOf(context) ? "cluster-nkp.sh" : "cluster.sh", context, {path: "cluster.sh", places});
 }
 
-function variablesFile(planned: readonly ConfigFile[], added: readonly PartName[], context: FleetContext): ConfigFile {
+function variablesFile(
+  variables: readonly ShellVariable[],
+  added: readonly PartName[],
+  context: FleetContext
+): ConfigFile {
   const {plan, catalog} = context;
   const installer = installerOf(context);
-  const rows = askedVariables(planned, context);
   const managers = tunedManagers(context);
   const own = managers.find(({manager}) => manager === "infrastructure");
   const providers = installed(managers, context).map(
@@ -95,7 +115,7 @@ function variablesFile(planned: readonly ConfigFile[], added: readonly PartName[
   const first = added.includes("bootstrap") ? managementSize(context) : undefined;
   const sizes = [...madeSizes(context), ...(first ? [first] : [])];
   const places = {
-    variables: rows.flatMap((row) => variableLines(row, context)),
+    variables: variables.flatMap(({name, comment, defaultValue}) => [`# ${comment}`, formatExport(name, defaultValue)]),
     gates: installer ? "" : gatesOf(added, context).join(" "),
     ofInstaller: filledIn(installer?.variables, managementMachines(context)),
     provider: plan.scenario.provider,
@@ -108,7 +128,7 @@ function variablesFile(planned: readonly ConfigFile[], added: readonly PartName[
     sizes: `(${sizes.map((size) => `"${size.id} ${size.controlPlaneMachines} ${workersOf(size)}"`).join(" ")})`,
     available: clusterApi(context).condition,
     timeout: clusterTimeout(context),
-    needed: rows.flatMap(({id, optional}) => (optional ? [] : id)).join(" ")
+    needed: variables.flatMap(({name, isRequired}) => (isRequired ? name : [])).join(" ")
   };
   return scriptFile("variables.sh", context, {places});
 }
@@ -126,7 +146,7 @@ function gatesOf(added: readonly PartName[], context: FleetContext): string[] {
 }
 
 /** What the managers, the templates and the other files ask for, in the order of flags/variables.yaml. */
-function askedVariables(planned: readonly ConfigFile[], context: FleetContext) {
+export function findVariables(planned: readonly ConfigFile[], context: FleetContext): ShellVariable[] {
   const {variables = [], others = []} = managerCredentials(context) ?? {};
   const upstream = templateSizes(context).flatMap((size) => upstreamOf(size, context) ?? []);
   const ofProvider = [
@@ -143,18 +163,19 @@ function askedVariables(planned: readonly ConfigFile[], context: FleetContext) {
   ]);
   const rows = context.tables.variables.filter(({id}) => names.delete(id));
   if (names.size) throw new Error(`flags/variables.yaml: no row for ${[...names].join(", ")}`);
-  return rows.filter(({elsewhere}) => !elsewhere);
+  return rows.filter(({elsewhere}) => !elsewhere).map((row) => describeVariable(row, context));
 }
 
-function variableLines(row: ReturnType<typeof askedVariables>[number], {tables, versions}: FleetContext): string[] {
+function describeVariable(row: ConfigTables["variables"][number], {tables, versions}: FleetContext): ShellVariable {
   const {id, about, example, find, secret, optional} = row;
   const value = row.value ?? tables.addons.find(({versionVariable}) => versionVariable === id)?.version ?? "";
   const said = [
     `${about}${example ? `, such as ${example}` : ""}.`,
     optional && !value && "May stay empty.",
     secret && "Secret: never write it here, but export it before.",
-    find && `See: ${find}`
+    find && `See: ${find}`,
+    value && `Default: ${value}`
   ];
   const comment = filledIn(said.filter(Boolean).join(" "), {...supportOf(tables, versions.capi)});
-  return [`# ${comment}`, `export ${id}="\${${id}:-${value}}"`];
+  return {name: id, comment: String(comment), defaultValue: value, isRequired: !optional, isSecret: Boolean(secret)};
 }

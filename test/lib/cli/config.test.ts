@@ -15,7 +15,8 @@ test("headroom config --out writes what filesFor gives, and tells each file in a
   const {output, over} = await headroom("config --out here --clusters 300 --etcd-version v3.5 --force", {write});
   const context = fleetContextFor({clusters: 300}, {etcd: "v3.5"});
   const files = filesFor(context);
-  expect(calls).toEqual([["here", files, true]]);
+  const [readme, ...rest] = files;
+  expect(calls).toEqual([["here", [readme, expect.objectContaining({path: "values.sh"}), ...rest], true]]);
   expect(over).toBe("");
   expect(output).toContain(configHeadline(files, context));
   const lines = output.split("\n");

@@ -33,7 +33,7 @@ function expectInOrder(text: string, steps: readonly string[]): void {
 
 test("README.md(every case) names no file that is not written beside it", () => {
   const FILE = /(?<![\w/=>.-])(?:\.\/)?((?:[\w-]+\/)*[\w-]+\.(?:sh|yaml|md))\b/g;
-  const made = ["management.sh", "operator.yaml", "cluster.yaml", "iam.yaml", "clouds.yaml"]; // as it says
+  const made = ["values.sh", "management.sh", "operator.yaml", "cluster.yaml", "iam.yaml", "clouds.yaml"]; // as it says
   for (const {name, context} of everyCase()) {
     const files = filesFor(context);
     const steps = files[0]?.text.replace(/^> .*$/gm, "") ?? "";

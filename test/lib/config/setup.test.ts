@@ -45,7 +45,7 @@ test("up.sh names all that is missing at once, and changes nothing before", () =
   const {status, stderr} = fleet.run("./up.sh", {IMAGE_URL: "", KUBE_VIP_IMAGE: "", HELM: "no-helm"});
   expect([status, ...stderr.trimEnd().split("\n")]).toEqual([
     1,
-    "variables.sh: no value yet for KUBE_VIP_IMAGE IMAGE_URL",
+    "Set in values.sh or the environment (see variables.sh): KUBE_VIP_IMAGE IMAGE_URL",
     "Missing: the name of this management cluster, one of: mc1 mc2",
     "Missing: the program no-helm",
     "Missing: a default StorageClass, for the volumes of Prometheus",

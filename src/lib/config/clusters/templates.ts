@@ -237,7 +237,7 @@ export function upstreamVariables(context: FleetContext): ConfigFile[] {
   if (!upstream) return [];
   const text = ["# shellcheck shell=bash disable=SC2016", ...exportsOf(upstream.variables), ""].join("\n");
   const about =
-    "Values for the provider's template, which build.sh reads. What the template asks for beside them stays a variable of each cluster; give it a value here if all clusters share it.";
+    "Values for the provider's template, which build.sh reads. What the template asks for beside them stays a variable of each cluster; give it a value here if all clusters share it. Once you edit this file, headroom config keeps it.";
   return [configFile({path: `${UPSTREAM}/variables.sh`, text, about})];
 }
 

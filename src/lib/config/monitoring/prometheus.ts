@@ -23,6 +23,7 @@ import {
   variable
 } from "../context.js";
 import {type ShippedManager, shippedManagers} from "../providers.js";
+import {etcdTargetsVariable} from "../user-values/address-names.js";
 import {manifestFile, manifestText, plannedValues} from "../yaml.js";
 
 /** Into how many parts Prometheus is split, the same in every management cluster, as the door for metrics is. */
@@ -99,10 +100,12 @@ export function etcdMetricsFiles(context: FleetContext): ConfigFile[] {
   if (!hasOwnEtcd(context)) return [];
   const {places, values} = scrapeTimes(context);
   return sitesOf(context.plan).map(({id, path}) => {
-    const members = memberHosts(context, id).map((host) => `${host}:${ETCD_METRICS_PORT}`);
+    const targetsVariable = etcdTargetsVariable(id);
+    const placeholders = memberHosts(context, id).map((host) => `${host}:${ETCD_METRICS_PORT}`);
+    const members = context.addresses?.get(targetsVariable) ?? placeholders;
     return manifestFile("monitoring/etcd-metrics.yaml", context, {
       path: `${path}/${ETCD_METRICS}`,
-      places: {...places, id, members},
+      places: {...places, id, members, targetsVariable},
       values
     });
   });

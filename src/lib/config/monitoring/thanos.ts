@@ -4,6 +4,7 @@ import {usesThanos} from "../../sizing/figures.js";
 import {type ConfigFile, type ConfigValue, joinedFile} from "../config-file.js";
 import {type FleetContext, type Site, sitesOf} from "../context.js";
 import {argumentOf, changedOf, componentVersion, isKnown, NEWEST_THANOS} from "../flags.js";
+import {sidecarsVariable} from "../user-values/address-names.js";
 import {clusterApi} from "../versions.js";
 import {manifestFile, manifestText, scriptFile, settingsOf, toYaml} from "../yaml.js";
 import {prometheusPods} from "./prometheus.js";
@@ -12,7 +13,7 @@ import {prometheusPods} from "./prometheus.js";
 export function thanosFiles(context: FleetContext): ConfigFile[] {
   if (!usesThanos(context.plan)) return [];
   const about =
-    "Queries, store gateways and the compactor, once for the fleet, in the management cluster that keeps the metrics of all: put the addresses of the sidecars in, and run kubectl apply --server-side -f thanos.yaml.";
+    "Queries, store gateways and the compactor, once for the fleet, in the management cluster that keeps the metrics of all. The sidecar addresses are THANOS_SIDECARS_* in values.sh. Run kubectl apply --server-side -f thanos.yaml.";
   return [
     joinedFile("thanos.yaml", about, fleetParts(context)),
     scriptFile("metrics.sh", context, {places: {api: clusterApi(context).version}}),
@@ -38,7 +39,11 @@ export function sidecarFile({id, path}: Site, context: FleetContext): ConfigFile
 }
 
 function fleetParts(context: FleetContext): ConfigFile[] {
-  const sidecars = sitesOf(context.plan).flatMap(({id}) => prometheusPods(context).map((pod) => ({id, pod})));
+  const sidecars = sitesOf(context.plan).flatMap(({id}) => {
+    const placeholders = prometheusPods(context).map((pod) => `thanos-sidecar-${pod}.${id}.example.com:10901`);
+    const addresses = context.addresses?.get(sidecarsVariable(id)) ?? placeholders;
+    return addresses.map((address) => ({id, address}));
+  });
   const endpoints = manifestText("thanos/endpoint-list.yaml", context, {sidecars, store: storeAddress(context)});
   return [
     manifestFile("thanos/endpoints.yaml", context, {places: {endpoints}}),

@@ -1,0 +1,120 @@
+// Defines the user's addresses that Headroom writes into manifests. These manifests are applied as they are, often from
+// Git, so they cannot refer to a shell variable.
+
+import {parseAllDocuments} from "yaml";
+import {ETCD_METRICS, type FleetContext, hasOwnEtcd, type Site, sitesOf} from "../context.js";
+import {prometheusPods} from "../monitoring/prometheus.js";
+import {ETCD_ENDPOINTS, etcdTargetsVariable, GIT_REPOSITORY_URL, sidecarsVariable} from "./address-names.js";
+
+export interface AddressSetting {
+  /** The variable in values.sh. Its value is a list separated by spaces. */
+  readonly name: string;
+  readonly description: string;
+  readonly example: string;
+  /** Matches one valid address. */
+  readonly format: RegExp;
+  /** The number of addresses that the plan needs. */
+  readonly count: number;
+  /** The generated files that can contain the addresses. */
+  readonly paths: readonly string[];
+  /** Returns the addresses in one of these files, including placeholders. */
+  readonly extract: (text: string) => string[];
+}
+
+const HOST_AND_PORT = /^(?:[\w.+-]+|\[[\da-f:]+\]):\d+$/i;
+
+/** Matches the addresses that this and earlier versions write if the user has not set any. */
+const PLACEHOLDER =
+  /^(?:https:\/\/git\.example\.com\/fleet\.git|(?:https:\/\/)?(?:etcd-\d+|thanos-sidecar[\w-]*\.[\w-]+)\.example\.com:\d+)$/;
+
+export const isPlaceholder = (address: string): boolean => PLACEHOLDER.test(address);
+
+/** Returns the address settings of the generated files with these paths. */
+export function listAddressSettings(paths: readonly string[], context: FleetContext): AddressSetting[] {
+  const sites = sitesOf(context.plan);
+  const settings = [
+    gitRepository,
+    etcdEndpoints(context),
+    ...(hasOwnEtcd(context) ? sites.map((site) => etcdTargets(site, context)) : []),
+    ...sites.map((site) => thanosSidecars(site, context))
+  ];
+  return settings.filter((setting) => setting.paths.some((path) => paths.includes(path)));
+}
+
+const gitRepository: AddressSetting = {
+  name: GIT_REPOSITORY_URL,
+  description: "URL of the Git repository that Argo CD syncs this folder from",
+  example: "https://github.com/acme/fleet.git",
+  format: /^\S+:\S+$/,
+  count: 1,
+  paths: ["argo-cd.yaml", "argo-cd/application-set.yaml", "argo-cd/project.yaml"],
+  extract(text) {
+    const objects = parseObjects(text);
+    const urls = [...findStrings(objects, "repoURL"), ...findStrings(objects, "sourceRepos")];
+    return urls.filter((url) => url !== "*" && !isPlaceholder(url)).slice(0, 1);
+  }
+};
+
+function etcdEndpoints(context: FleetContext): AddressSetting {
+  return {
+    name: ETCD_ENDPOINTS,
+    description: "Client URLs of the external etcd members, for kubeadm",
+    example: "https://10.0.0.1:2379 https://10.0.0.2:2379 https://10.0.0.3:2379",
+    format: /^https?:\/\/\S+$/,
+    count: countEtcdMembers(context.plan.ladder.largestManagementCluster, context),
+    paths: ["kubeadm/external-etcd.yaml"],
+    extract: (text) => findStrings(parseObjects(text), "endpoints")
+  };
+}
+
+function etcdTargets({id, path}: Site, context: FleetContext): AddressSetting {
+  return {
+    name: etcdTargetsVariable(id),
+    description: `Metrics addresses of the etcd members of ${id}`,
+    example: "10.0.0.1:2381 10.0.0.2:2381 10.0.0.3:2381",
+    format: HOST_AND_PORT,
+    count: countEtcdMembers(id, context),
+    paths: [`${path}/${ETCD_METRICS}`],
+    extract: (text) => findStrings(parseObjects(text), "targets")
+  };
+}
+
+function thanosSidecars({id}: Site, context: FleetContext): AddressSetting {
+  return {
+    name: sidecarsVariable(id),
+    description: `Load balancer addresses of the thanos-sidecar-* Services of ${id}`,
+    example: "10.0.1.1:10901 10.0.1.2:10901",
+    format: HOST_AND_PORT,
+    count: prometheusPods(context).length,
+    paths: ["thanos.yaml", "thanos/endpoints.yaml"],
+    extract(text) {
+      const lists = findStrings(parseObjects(text), "endpoints.yaml").flatMap(parseObjects);
+      const endpoints = findValues(lists, "endpoints");
+      const ofSite = endpoints.filter((one) => findStrings(one, "server_name").includes(`thanos-sidecar.${id}`));
+      return findStrings(ofSite, "address");
+    }
+  };
+}
+
+function countEtcdMembers(id: string, {plan}: FleetContext): number {
+  return plan.bill.find((line) => line.hostsEtcd && line.managementCluster === id)?.nodes.plan ?? 0;
+}
+
+/** Parses the YAML documents. It throws on a syntax error, because an address could be missed. */
+function parseObjects(text: string): unknown[] {
+  return parseAllDocuments(text).map((document) => {
+    const [error] = document.errors;
+    if (error) throw new Error(`is not valid YAML at line ${error.linePos?.[0].line}: correct or delete the file`);
+    return document.toJS();
+  });
+}
+
+/** Returns the values of every field with this key, at any depth. Lists are flattened. */
+function findValues(content: unknown, key: string): unknown[] {
+  if (typeof content !== "object" || content === null) return [];
+  return Object.entries(content).flatMap(([name, value]) => (name === key ? value : findValues(value, key)));
+}
+
+function findStrings(content: unknown, key: string): string[] {
+  return findValues(content, key).filter((value) => typeof value === "string");
+}

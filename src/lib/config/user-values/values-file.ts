@@ -1,0 +1,90 @@
+// Creates values.sh, the file that holds the user's values, and finds values that the user entered in variables.sh.
+
+import {type ConfigFile, configFile} from "../config-file.js";
+import type {ShellVariable} from "../setup.js";
+import type {AddressSetting} from "./addresses.js";
+import {type Assignment, formatExport, parseAssignments, quoteForShell} from "./assignments.js";
+
+export const VALUES_FILE = "values.sh";
+
+const HEADER = [
+  "# Your values. Headroom creates this file once and never overwrites it.",
+  "# shellcheck shell=bash disable=SC2034",
+  "",
+  "# Enter each value between :- and the closing brace. A variable that is set in the environment takes precedence."
+];
+
+const ADDRESS_HEADER = [
+  "# Headroom writes the following addresses into manifests. Separate several addresses with spaces.",
+  "# After a change, run the same headroom config command again with --force."
+];
+
+/** The line of variables.sh that ends the user's variables. Every release that wrote the file has it. */
+const PLAN_SECTION = /^# From the plan\n(?:export(?: \w+=true)+\n)?/m;
+
+/** Matches the line of variables.sh that loads values.sh. */
+export const LOADS_VALUES = /^.*BASH_SOURCE.*values\.sh.*$/m;
+
+interface ValuesInput {
+  readonly variables: readonly ShellVariable[];
+  readonly settings: readonly AddressSetting[];
+  readonly addresses: ReadonlyMap<string, readonly string[]>;
+  /** The text of the existing variables.sh, or "" if there is none. */
+  readonly previous: string;
+}
+
+/** Returns values.sh with an entry for every variable and address, including the values that the folder already has. */
+export function createValuesFile({variables, settings, addresses, previous}: ValuesInput): ConfigFile {
+  const migrated = migrateUserSection(previous, variables);
+  const migratedNames = new Set(parseAssignments(migrated).map(({name}) => name));
+
+  const variableLines = variables
+    .filter(({name}) => !migratedNames.has(name))
+    .flatMap(({name, comment}) => [`# ${comment}`, formatExport(name)]);
+
+  const addressLines = settings.flatMap(({name, description, example}) => [
+    `# ${description}, such as ${example}.`,
+    `${name}=${quoteForShell(addresses.get(name)?.join(" ") ?? "")}`
+  ]);
+
+  const lines = [
+    ...HEADER,
+    ...(migrated ? [migrated] : []),
+    ...variableLines,
+    ...(settings.length ? ["", ...ADDRESS_HEADER, ...addressLines] : [])
+  ];
+  const about = "Your values, which Headroom never overwrites.";
+  return {...configFile({path: VALUES_FILE, text: `${lines.join("\n")}\n`, about}), isPrivate: true};
+}
+
+/** Returns the assignments in variables.sh that the user made or changed. */
+export function findEdits(previous: string, variables: readonly ShellVariable[]): Assignment[] {
+  const assignments = parseAssignments(previous.replace(PLAN_SECTION, ""));
+  return assignments.filter((assignment) => assignment.value !== "" && !isDefault(assignment, variables));
+}
+
+/** Returns whether Headroom wrote the value. The comment records the default of the version that wrote the file. */
+function isDefault({name, value, previousLine}: Assignment, variables: readonly ShellVariable[]): boolean {
+  const recorded = /^# .* Default: (\S+)$/.exec(previousLine)?.[1];
+  return value === (recorded ?? variables.find((variable) => variable.name === name)?.defaultValue);
+}
+
+/**
+ * Returns the user's part of variables.sh as it is, so that comments, helper variables and commands survive. Unchanged
+ * defaults are emptied, so that they follow later versions.
+ */
+function migrateUserSection(previous: string, variables: readonly ShellVariable[]): string {
+  const [userSection = "", planSection = ""] = previous.split(PLAN_SECTION);
+  let text = userSection
+    .replace(/^(?:#.*\n)+\n/, "")
+    .replace(/^# (?:Fill in what is yours|Set your values in values\.sh).*\n/m, "")
+    .replace(LOADS_VALUES, "");
+
+  for (const assignment of parseAssignments(text)) {
+    if (isDefault(assignment, variables))
+      text = text.replace(assignment.statement, () => formatExport(assignment.name));
+  }
+
+  const addedBelow = findEdits(planSection, variables).map(({statement}) => statement);
+  return [text.trim(), ...addedBelow].join("\n");
+}
