@@ -1,6 +1,6 @@
 # The variables of all scripts and templates.
 #
-# shellcheck shell=bash disable=SC1091,SC2034,SC2317
+# shellcheck shell=bash disable=SC1090,SC2034,SC2317
 
 # Set your values in values.sh, in the format below. A variable that is set in the environment takes precedence.
 if [[ -e ${BASH_SOURCE[0]%variables.sh}values.sh ]]; then . "${BASH_SOURCE[0]%variables.sh}values.sh"; fi

@@ -4,7 +4,7 @@ import {formatList} from "../../text/format.js";
 import type {ConfigNotice} from "../notices.js";
 import type {ShellVariable} from "../setup.js";
 import type {AddressSetting} from "./addresses.js";
-import {type Assignment, findValue} from "./assignments.js";
+import type {Assignment} from "./assignments.js";
 import {VALUES_FILE} from "./values-file.js";
 
 const uniqueNames = (items: readonly {readonly name: string}[]): string[] => [...new Set(items.map(({name}) => name))];
@@ -39,14 +39,14 @@ export function reportEdits(edits: readonly Assignment[]): ConfigNotice[] {
   return [{level: "note", code: "values-misplaced", message}];
 }
 
-/** Reports required variables without a value. A secret needs only an entry, because its value is in the environment. */
+/** Reports required variables that have no entry. An empty entry is fine: its value can come from the environment. */
 export function reportMissingVariables(
   variables: readonly ShellVariable[],
   values: readonly Assignment[]
 ): ConfigNotice[] {
-  const isCovered = ({name, isSecret}: ShellVariable) =>
-    isSecret ? values.some((value) => value.name === name) : findValue(values, name) !== undefined;
-  const missing = variables.filter((variable) => variable.isRequired && !variable.defaultValue && !isCovered(variable));
+  const missing = variables.filter(
+    ({name, isRequired, defaultValue}) => isRequired && !defaultValue && !values.some((value) => value.name === name)
+  );
   if (!missing.length) return [];
 
   const names = formatList(missing.map(({name, isSecret}) => (isSecret ? `${name} (secret)` : name)));

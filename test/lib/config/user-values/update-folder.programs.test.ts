@@ -99,7 +99,6 @@ describe("values.sh", () => {
 
   test("is checked for the variables that a changed plan needs", async () => {
     const fleet = await createFolder(SMALL);
-    fleet.edit("values.sh", /^(export (?:AWS|KUBERNETES)_\w+)=.*$/gm, "$1=set");
     expect(await fleet.force(LARGER)).not.toContain("-missing]");
 
     for (const output of [await fleet.diff(FULL), await fleet.force(FULL)]) {
