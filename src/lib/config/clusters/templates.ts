@@ -11,7 +11,7 @@ import {type ConfigContext, type FleetContext, variable} from "../context.js";
 import {metricsLabels} from "../monitoring/prometheus.js";
 import {makesClusters} from "../providers.js";
 import {clusterApi} from "../versions.js";
-import {filledIn, kustomization, objectsOf, type Places, scriptFile, templateYaml, toYaml} from "../yaml.js";
+import {filledIn, kustomization, objectsOf, type Places, scriptFile, templateYaml} from "../yaml.js";
 import {addonLabels, addonLines, addonsOf} from "./addons.js";
 import {startupTime} from "./creation.js";
 import {type ClusterSize, templateSizes} from "./sizes.js";
@@ -237,7 +237,7 @@ export function upstreamVariables(context: FleetContext): ConfigFile[] {
   if (!upstream) return [];
   const text = ["# shellcheck shell=bash disable=SC2016", ...exportsOf(upstream.variables), ""].join("\n");
   const about =
-    "Values for the provider's template, which build.sh reads. What the template asks for beside them stays a variable of each cluster; give it a value here if all clusters share it.";
+    "Values for the provider's template, which build.sh reads. What the template asks for beside them stays a variable of each cluster; give it a value here if all clusters share it. Once you edit this file, headroom config keeps it.";
   return [configFile({path: `${UPSTREAM}/variables.sh`, text, about})];
 }
 
@@ -272,7 +272,7 @@ function byTarget(
 /** Kustomize takes the object from the target; kind and name of the patch are not looked at. */
 const patchOf = ({fields, ...target}: {readonly fields?: object}) => ({target, patch: patchText(fields)});
 const patchText = ({metadata, ...fields}: {readonly metadata?: object; readonly $patch?: string} = {}) =>
-  toYaml({apiVersion: "v1", kind: "any", metadata: {name: "any", ...metadata}, ...fields});
+  templateYaml([{apiVersion: "v1", kind: "any", metadata: {name: "any", ...metadata}, ...fields}]);
 
 function healthChecks({id, title, controlPlaneMachines, workers}: ClusterSize, makers: ClusterContext): ConfigFile {
   const name = variable("CLUSTER_NAME");
