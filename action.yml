@@ -1,20 +1,20 @@
 name: Headroom
-description: Says what a changed scenario changes in hardware, cost and limits, or what changed in a running cluster, and fails on a bound.
+description: Reports how a scenario change affects hardware, cost and limits, or runs a health check on a management cluster.
 inputs:
   scenario:
-    description: The scenario file, such as fleet.json; with looks, the plan that the cluster was made by, if there is one
+    description: Scenario file, such as fleet.json. If `looks` is set, this is the optional plan that the cluster was deployed from.
     default: ""
   looks:
-    description: A folder of the repository, such as capacity. The cluster that kubectl finds is read, and its file is added there
+    description: Repository directory for snapshots, such as capacity. If set, the action adds a snapshot of the cluster in the current kubectl context.
     default: ""
   fail-on:
-    description: What the plan shall not be, such as "advice" or "hard,cost>50000"; nothing if not set
+    description: Conditions that fail the job, such as "soft" or "hard,cost>50000". By default, the action only reports.
     default: ""
   package:
-    description: Headroom's tarball, its address, or its name in a registry; built from this action's own sources if not set
+    description: Headroom package to install, as a tarball path, URL or registry name. By default, it is built from this action's source.
     default: ""
   token:
-    description: Writes the comment; needs pull-requests write
+    description: Token used to post the pull request comment. It requires write permission for pull requests.
     default: ${{github.token}}
 runs:
   using: composite
@@ -28,7 +28,7 @@ runs:
           PACKAGE=$RUNNER_TEMP/$(cd "$GITHUB_ACTION_PATH" && npm ci --silent && npm pack --silent --pack-destination "$RUNNER_TEMP" | tail -n 1)
         fi
         npm install --silent --no-audit --no-fund --prefix "$RUNNER_TEMP/headroom" "$PACKAGE"
-    - name: Plan before and after
+    - name: Compare with the base branch
       if: inputs.looks == ''
       shell: bash
       env:
@@ -38,7 +38,7 @@ runs:
         HEADROOM_PULL_REQUEST: ${{github.event.pull_request.number}}
         HEADROOM_TOKEN: ${{inputs.token}}
       run: bash "$RUNNER_TEMP/headroom/node_modules/headroom/templates/review.sh"
-    - name: Read the cluster
+    - name: Take a snapshot and run the health check
       if: inputs.looks != ''
       shell: bash
       env:

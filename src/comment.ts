@@ -22,13 +22,14 @@ interface Comment {
 }
 
 const file = process.argv[2];
-if (!file) throw new Error("a file is missing: node comment.js change.md");
+if (!file) throw new Error("Missing file argument. Usage: node comment.js FILE [NAME]");
 await write(placeOf(process.env), `${MARK}\n${readFileSync(file, "utf8")}`);
 
 function placeOf(env: NodeJS.ProcessEnv): Place {
   const of = (name: string) => {
     const value = env[name];
-    if (!value) throw new Error(`${name} is not set: this is for a pipeline of a pull or merge request`);
+    if (!value)
+      throw new Error(`${name} is not set. This script must run in a pull request or merge request pipeline.`);
     return value;
   };
   if (env.GITLAB_CI) {

@@ -12,25 +12,25 @@ import type {ScenarioInput} from "./lib/scenario/fields.js";
 import {checkScenario} from "./lib/scenario/file.js";
 import {bookOfScenario} from "./lib/scenario/scenario.js";
 
-/** The day from which a plan looks ahead. */
+/** Options for `plan` and `planJson`. */
 export interface PlanOptions {
-  /** An ISO date such as 2027-01-31, which a scenario with `to` needs. */
+  /** The date to forecast from, in ISO format, such as 2027-01-31. Required if the scenario sets growth, such as `to`. */
   readonly today?: string;
 }
 
-/** How many plans are drawn, and from which seed. */
+/** Options for the Monte Carlo simulation. */
 export interface RiskOptions {
-  /** 500 unless set. */
+  /** The number of simulations. Defaults to 500. */
   readonly draws?: number;
-  /** 1 unless set; the same seed gives the same figures. */
+  /** The random seed. The same seed gives the same results. Defaults to 1. */
   readonly seed?: number;
 }
 
-/** What the figures of a plan come to when what they rest on is not known for sure. */
+/** The distribution of a plan's results across simulations. */
 export interface PlanRisk {
   readonly draws: number;
   readonly seed: number;
-  /** Hardware of the whole fleet, and `month` for USD a month. */
+  /** Hardware totals for the management plane. `month` is the amortized monthly cost in USD. */
   readonly results: {
     readonly nodes?: Summary;
     readonly vcpu?: Summary;
@@ -39,23 +39,23 @@ export interface PlanRisk {
     readonly objectTB?: Summary;
     readonly month?: Summary;
   };
-  /** The fullest limit of the plan first. */
+  /** The plan's limits, highest utilization first. */
   readonly limits: readonly LimitRisk[];
-  /** How likely each number of management clusters is, the likeliest first. */
+  /** The probability of each management cluster count, most likely first. */
   readonly managementClusters: readonly Chance<number>[];
 }
 
 /**
- * Plans the management side of a fleet: what to buy, what it costs, which limits it comes near, and what a failure
- * takes with it. Takes a few milliseconds.
+ * Sizes and prices the management plane of a fleet. The result includes the BOM, cost, limit utilization and the blast
+ * radius of each failure. A call takes a few milliseconds.
  *
- * @param scenario what differs from the defaults
- * @param options the day from which a fleet grows, for a scenario that says how many clusters there are to be
- * @throws Error with one line that names the field and what it takes
+ * @param scenario The inputs that differ from the defaults.
+ * @param options The date to forecast from, if the scenario sets growth.
+ * @throws Error if an input is invalid. The message names the field and the values it accepts.
  * @example
  * const {totals, cost, binding} = plan({clusters: 300, machines: 6000, priceBook: "aws"});
- * totals.nodes.plan; // how many machines the management clusters have
- * cost.month.plan; // USD a month
+ * totals.nodes.plan; // The number of management plane nodes.
+ * cost.month.plan; // The amortized monthly cost in USD.
  */
 export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): PlanFile {
   const {input, priced} = checked(scenario);
@@ -64,12 +64,12 @@ export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): P
 }
 
 /**
- * The plan as the text of a JSON file, to the byte as the command `headroom plan` and the page write it. It has P10 to
- * P90 of the cost as well, for which 500 plans are drawn.
+ * Returns the plan as JSON text, identical to the output of `headroom plan --format json` and the site's download. It
+ * also includes the P10 to P90 cost range, based on 500 simulations.
  *
- * @param scenario what differs from the defaults
- * @param options the day from which a fleet grows, for a scenario that says how many clusters there are to be
- * @throws Error with one line that names the field and what it takes
+ * @param scenario The inputs that differ from the defaults.
+ * @param options The date to forecast from, if the scenario sets growth.
+ * @throws Error if an input is invalid. The message names the field and the values it accepts.
  * @example
  * planJson({clusters: 300, to: 500, by: "2028-12-01"}, {today: "2027-01-15"});
  */
@@ -81,12 +81,12 @@ export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}
 }
 
 /**
- * Where a number of the plan comes from: a tree of formulas, down to fields of the scenario and rows of tables with
- * their sources.
+ * Explains how a number in the plan is calculated. The result is a tree of formulas whose leaves are scenario inputs and
+ * parameters with their sources.
  *
- * @param scenario what differs from the defaults
- * @param path the place of the number in the plan; lines of lists are named by their id
- * @throws Error with one line that names the part of the path that leads nowhere
+ * @param scenario The inputs that differ from the defaults.
+ * @param path The location of the number in the plan. Use IDs for list items.
+ * @throws Error if the path does not exist. The message names the invalid segment.
  * @example
  * const {value, formula, terms} = explain({clusters: 300}, "bill.mc1-control-plane.vcpu.plan");
  */
@@ -96,14 +96,15 @@ export function explain(scenario: ScenarioInput, path: string): Explanation {
 }
 
 /**
- * How sure the plan is: P10, P50 and P90 of its figures and limits over seeded draws of everything it rests on.
+ * Simulates the plan with each uncertain parameter sampled from its range. Returns the P10, P50 and P90 of the plan's
+ * results and limit utilization.
  *
- * @param scenario what differs from the defaults
- * @param options how many plans are drawn, and from which seed
- * @throws Error with one line that names the field and what it takes
+ * @param scenario The inputs that differ from the defaults.
+ * @param options The number of simulations and the random seed.
+ * @throws Error if an input is invalid. The message names the field and the values it accepts.
  * @example
  * const {results, limits} = risk({clusters: 300}, {draws: 2000});
- * limits[0].over; // the chance that the fullest limit is exceeded
+ * limits[0].over; // The probability that the closest limit is exceeded.
  */
 export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRisk {
   const {input, priced} = checked(scenario);
@@ -113,9 +114,10 @@ export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRi
 
 function rejectWithoutDay(input: ScenarioInput, today: string | undefined): void {
   const field = grownBy(input);
-  if (today === undefined && field) throw new Error(`today must be given with ${field}, such as 2027-01-31`);
+  if (today === undefined && field)
+    throw new Error(`options.today is required if ${field} is set. Use a date such as 2027-01-31.`);
   if (today !== undefined && !/^\d{4}-\d\d-\d\d$/.test(today))
-    throw new Error(`today must be a day such as 2027-01-31, got ${JSON.stringify(today)}`);
+    throw new Error(`options.today must be a date such as 2027-01-31, got ${JSON.stringify(today)}`);
 }
 
 /** A scenario whose fields are right, with the tables and the price book it names. */

@@ -1,17 +1,19 @@
-# Says in a merge request what a changed scenario changes in hardware, cost and limits, and fails on a bound.
+# Comments on a merge request with the effect of a scenario change on hardware, cost and limits.
+# The job fails if the new plan meets a condition in FAIL_ON.
 #
 #   include:
 #     - remote: https://gitlab.example.com/platform/headroom/-/raw/main/templates/gitlab.yml
 #   headroom:
-#     variables: {SCENARIO: fleet.json, FAIL_ON: "advice,cost>50000"}
+#     variables: {SCENARIO: fleet.json, FAIL_ON: "soft,cost>50000"}
 #
-# HEADROOM_TOKEN is a masked variable of the project: an access token with the scope api, which writes the comment.
+# To post the comment, set the masked project variable HEADROOM_TOKEN to an access token with the api scope.
 headroom:
   image: node:22
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   variables:
-    # The tarball, its name in your registry, or git+https://gitlab.example.com/platform/headroom.git, which is built each time.
+    # A tarball, a package name in your registry, or a Git URL such as
+    # git+https://gitlab.example.com/platform/headroom.git. A Git URL is rebuilt on every run.
     HEADROOM_PACKAGE: headroom-0.2.0.tgz
     SCENARIO: fleet.json
     FAIL_ON: ""

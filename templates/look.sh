@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Reads the cluster that kubectl finds, adds its file to the folder LOOKS, and reports on all files there: in the summary of
-# the run, and as a comment where it is that of a pull request. Any other run commits the file and pushes it.
-# Ends with 3 where the cluster is over a bound that FAIL_ON names.
+# Saves a snapshot of the cluster in the current kubectl context to the directory LOOKS, then runs a health check on all
+# snapshots in that directory. The report goes to the job summary.
+# In a pull request, the report is also posted as a comment. Other runs commit and push the snapshot.
+# Exits with status 3 if the cluster meets a condition in FAIL_ON.
 set -euo pipefail
 package=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 headroom() { node "$package/build/command/start.js" "$@"; }
@@ -11,7 +12,7 @@ trap 'rm -r "$folder"' EXIT
 file=$LOOKS/$(date -u +%F).txt
 mkdir -p "$LOOKS"
 headroom cluster --print script >"$folder/headroom-cluster.sh"
-sh "$folder/headroom-cluster.sh" --out "$file" >/dev/null # it names the context, which is nothing for a log
+sh "$folder/headroom-cluster.sh" --out "$file" >/dev/null # Keep the context name out of the log.
 
 status=0
 headroom verify --cluster "$LOOKS" --format markdown ${SCENARIO:+--made-by "$SCENARIO"} ${FAIL_ON:+--fail-on "$FAIL_ON"} \
@@ -25,7 +26,7 @@ if [ -n "${HEADROOM_PULL_REQUEST:-}" ]; then
   node "$package/build/comment.js" "$folder/report.md" headroom-cluster
 else
   git add -- "$file"
-  git -c user.name=Headroom -c user.email=headroom@users.noreply.github.com commit --quiet --message "Add a look at the management cluster" -- "$file"
+  git -c user.name=Headroom -c user.email=headroom@users.noreply.github.com commit --quiet --message "Add a management cluster snapshot" -- "$file"
   git push --quiet
 fi
 exit "$status"

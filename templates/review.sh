@@ -1,14 +1,15 @@
 #!/usr/bin/env bash
-# Compares the file SCENARIO with what it is at the commit BASE, and writes the result as the comment of the request.
-# Ends with 3 where the new plan is over a bound that FAIL_ON names. build/comment.js says what else it needs.
+# Compares the file SCENARIO with its version at commit BASE, and posts the result as a pull or merge request comment.
+# Exits with status 3 if the new plan meets a condition in FAIL_ON.
+# build/comment.js requires HEADROOM_TOKEN and, on GitHub, HEADROOM_PULL_REQUEST.
 set -euo pipefail
-: "${SCENARIO:?must name the scenario file}"
+: "${SCENARIO:?must be set to the scenario file, such as fleet.json}"
 package=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 folder=$(mktemp -d)
 trap 'rm -r "$folder"' EXIT
 
 git cat-file -e "$BASE" 2>/dev/null || git fetch --quiet --depth=1 origin "$BASE"
-# A new file has nothing to be compared with.
+# A new file has no earlier version, so it is compared with itself.
 git show "$BASE:./$SCENARIO" >"$folder/before.json" 2>/dev/null || cp "$SCENARIO" "$folder/before.json"
 
 status=0

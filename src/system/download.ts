@@ -29,11 +29,11 @@ export async function readJson(url: URL, options: DownloadOptions): Promise<unkn
   return again(url, options, async () => {
     let text = "";
     for await (const part of texts(url, options)) text += part;
-    if (!text.trim()) throw new PassingError("answers with an empty page");
+    if (!text.trim()) throw new PassingError("returned an empty response");
     try {
       return JSON.parse(text) as unknown;
     } catch {
-      throw new PassingError(`does not answer with JSON: ${JSON.stringify(text.slice(0, 60))}`);
+      throw new PassingError(`returned invalid JSON: ${JSON.stringify(text.slice(0, 60))}`);
     }
   });
 }
@@ -70,9 +70,9 @@ async function again<T>(url: URL, options: DownloadOptions, attempt: () => Promi
     } catch (error) {
       const problem = `${url.origin}${url.pathname} ${messageOf(error)}`;
       if (!(error instanceof PassingError)) throw new Error(problem);
-      if (made >= retries) throw new Error(`${problem}, ${made + 1} times`);
+      if (made >= retries) throw new Error(`${problem} (${made + 1} attempts)`);
       const pause = Math.min(MOST_PAUSE_MS, error.pauseMs ?? pauseMs * 2 ** made);
-      options.say(`${problem}; trying again in ${Number((pause / 1_000).toPrecision(2))} s`);
+      options.say(`${problem}; retrying in ${Number((pause / 1_000).toPrecision(2))} s`);
       await new Promise((resolve) => setTimeout(resolve, pause));
     }
   }
@@ -99,7 +99,7 @@ async function* texts(url: URL, options: DownloadOptions): AsyncGenerator<string
     }
     yield decoder.decode();
   } catch (error) {
-    if (stop.signal.aborted) throw new PassingError(`has sent nothing for ${idleMs / 1_000} s`);
+    if (stop.signal.aborted) throw new PassingError(`timed out after ${idleMs / 1_000} s without data`);
     throw error instanceof TypeError ? new PassingError(`cannot be read: ${causeOf(error)}`) : error;
   } finally {
     clearTimeout(timer);
@@ -110,7 +110,7 @@ async function* texts(url: URL, options: DownloadOptions): AsyncGenerator<string
 /** Answers that say no, and those of a server that is busy or broken. */
 function refuse({ok, status, headers}: Response): void {
   if (ok) return;
-  const said = `answers ${status}`;
+  const said = `returned HTTP ${status}`;
   if (status !== 429 && status < 500) throw new Error(said);
   const seconds = Number(headers.get("retry-after"));
   throw new PassingError(said, seconds > 0 ? seconds * 1_000 : undefined);

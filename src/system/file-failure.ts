@@ -3,18 +3,18 @@ const reasons: Readonly<Record<string, string>> = {
   EACCES: "permission denied",
   EPERM: "permission denied",
   EISDIR: "it is a directory, not a file",
-  ENOTDIR: "a part of its path is a file, not a directory",
-  EEXIST: "something else with that name exists",
+  ENOTDIR: "a component of its path is not a directory",
+  EEXIST: "a file or directory with that name already exists",
   ENOSPC: "the disk is full",
-  EDQUOT: "this user's disk quota is exceeded",
-  EROFS: "the disk is read-only",
+  EDQUOT: "the disk quota is exceeded",
+  EROFS: "the file system is read-only",
   ENAMETOOLONG: "its name is too long",
   ELOOP: "its symbolic links form a loop",
   EMFILE: "too many files are open"
 };
 const missing = {
   read: "it does not exist",
-  written: "its directory does not exist, or takes no new files"
+  written: "its directory does not exist or does not allow new files"
 } as const;
 
 /**

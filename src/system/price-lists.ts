@@ -34,7 +34,8 @@ type Json = Readonly<Record<string, unknown>>;
 /** The rows of a page; an answer of another form is told, as a list that changes would otherwise look empty. */
 function rowsOf(page: unknown, key: string, address: string): Json[] {
   const rows = (page as Json | null)?.[key];
-  if (!Array.isArray(rows)) throw new Error(`${address} answers without "${key}": is it a price list?`);
+  if (!Array.isArray(rows))
+    throw new Error(`${address} returned no "${key}" field. Check that the URL points to a price list.`);
   return rows as Json[];
 }
 
@@ -107,7 +108,7 @@ async function readAws({region, shapes, address, download}: ListRequest): Promis
       bytes += line.length;
       if (bytes - reported > 100e6) {
         reported = bytes;
-        download.say(`${region}: read ${Math.round(bytes / 1e6)} MB of the list`);
+        download.say(`${region}: downloaded ${Math.round(bytes / 1e6)} MB`);
       }
       if (!columns) {
         const [first = "", second = ""] = cellsOf(line);
@@ -119,7 +120,8 @@ async function readAws({region, shapes, address, download}: ListRequest): Promis
         if (wanted.has(row["Instance Type"] ?? "")) prices.push(...awsPrice(row, asOf));
       }
     }
-    if (!columns) throw new Error('has no row that begins with "SKU": is it a price list?');
+    if (!columns)
+      throw new Error('returned no header row that starts with "SKU". Check that the URL points to a price list.');
     return latest(prices);
   });
 }
@@ -163,7 +165,7 @@ async function readGoogle({region, shapes, address, download}: ListRequest): Pro
     const next = textOf((answer as Json).nextPageToken);
     if (!next) break;
     url.searchParams.set("pageToken", next);
-    download.say(`${region}: read page ${page} of the list`);
+    download.say(`${region}: downloaded page ${page}`);
   }
   return shapes
     .filter(({localDiskGB}) => localDiskGB === null)

@@ -87,7 +87,7 @@ function unpacked(bytes: Buffer, most: number): Buffer {
     return gunzipSync(bytes, {maxOutputLength: most});
   } catch (error) {
     if (error instanceof RangeError) refuse(Number.POSITIVE_INFINITY, most);
-    throw new Error(`cannot be unpacked: ${messageOf(error)}`);
+    throw new Error(`cannot be decompressed: ${messageOf(error)}`);
   }
 }
 

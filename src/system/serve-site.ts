@@ -38,15 +38,16 @@ export async function serveSite({port, host}: {port: number; host: string}): Pro
 function siteFolder(from: string): string {
   const folder = join(from, "dist");
   if (existsSync(join(folder, POLICY))) return folder;
-  if (dirname(from) === from) throw new Error("the site is not built: run npm run build first");
+  if (dirname(from) === from) throw new Error('the site has not been built. Run "npm run build" first.');
   return siteFolder(dirname(from));
 }
 
 function whyNot({code, message}: NodeJS.ErrnoException, port: number, host: string): string {
   if (code === "EADDRINUSE")
-    return `--port ${port} is used by another program: choose another, such as --port ${port + 1}`;
-  if (code === "EACCES") return `--port ${port} needs special rights: choose one from 1024 up`;
-  if (code === "EADDRNOTAVAIL" || code === "ENOTFOUND") return `--host ${host} is not an address of this machine`;
+    return `--port ${port} is already in use. Choose another port, such as --port ${port + 1}.`;
+  if (code === "EACCES") return `--port ${port} requires elevated privileges. Choose port 1024 or higher.`;
+  if (code === "EADDRNOTAVAIL" || code === "ENOTFOUND")
+    return `--host ${host} is not a local address. Use one such as 127.0.0.1.`;
   return message;
 }
 

@@ -13,7 +13,8 @@ export function writeFiles(
   files: readonly Pick<ConfigFile, "path" | "text" | "language">[],
   {force = false} = {}
 ): void {
-  if (!force && !isEmpty(directory)) throw new Error("is not empty: choose another, or add --force to write into it");
+  if (!force && !isEmpty(directory))
+    throw new Error("is not empty. Choose another directory, or add --force to write to it.");
   const placed = files.map((file) => ({...file, target: targetOf(directory, file.path)}));
   for (const {target} of placed) refuseLinks(directory, target);
   const isThere = existsSync(directory);
@@ -58,7 +59,7 @@ function targetOf(directory: string, path: string): string {
   const target = resolve(directory, path);
   const inside = relative(resolve(directory), target);
   if (!inside || inside === ".." || inside.startsWith(`..${sep}`) || isAbsolute(inside) || isAbsolute(path))
-    throw new Error(`would not hold ${path}, which lies outside`);
+    throw new Error(`cannot write ${path} because it is outside the directory`);
   return target;
 }
 
@@ -67,7 +68,7 @@ function refuseLinks(directory: string, target: string): void {
   steps.reduce((parent, step) => {
     const path = join(parent, step);
     if (lstatSync(path, {throwIfNoEntry: false})?.isSymbolicLink())
-      throw new Error(`holds a symbolic link, ${relative(resolve(directory), path)}, which is not followed`);
+      throw new Error(`cannot write through the symbolic link ${relative(resolve(directory), path)}`);
     return path;
   }, resolve(directory));
 }

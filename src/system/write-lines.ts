@@ -3,7 +3,7 @@ import {hostname} from "node:os";
 import {Readable} from "node:stream";
 import {pipeline} from "node:stream/promises";
 
-const THERE = "already exists: choose another name, or add --force to overwrite it";
+const THERE = "already exists. Choose another name, or add --force to overwrite it.";
 
 /**
  * Writes lines to a file as they come. The file has its name only once it is whole: until then it is called after the
@@ -20,10 +20,10 @@ export async function writeLines(
 ): Promise<void> {
   const there = lstatSync(path, {throwIfNoEntry: false});
   if (there && !force) throw new Error(THERE);
-  if (there && !there.isFile()) throw new Error("is not a regular file, and is not overwritten");
+  if (there && !there.isFile()) throw new Error("cannot be overwritten because it is not a regular file");
   const partial = `${path}.${hostname()}-${process.pid}.partial`;
   const end = new AbortController();
-  const stop = () => end.abort(new Error("was not written: the process was stopped"));
+  const stop = () => end.abort(new Error("was not written because the process was interrupted"));
   for (const signal of signals) process.once(signal, stop);
   try {
     // Opened at once: a stream opens its file later, maybe only after a failure has taken it away.

@@ -11,9 +11,9 @@ const PACKAGE = "@duckdb/node-api";
  */
 export async function parquetBeside(csv: string, {force}: {force: boolean}): Promise<() => Promise<void>> {
   const path = `${csv.replace(/\.csv$/i, "")}.parquet`;
-  if (existsSync(path) && !force) throw new Error(`${path} already exists: add --force to overwrite it`);
+  if (existsSync(path) && !force) throw new Error(`${path} already exists. Add --force to overwrite it.`);
   const {DuckDBInstance} = await import("@duckdb/node-api").catch(() => {
-    throw new Error(`needs DuckDB: npm install ${PACKAGE}`);
+    throw new Error(`Parquet output requires DuckDB. Run "npm install ${PACKAGE}".`);
   });
   return async () => {
     const partial = `${path}.${process.pid}.partial`;
