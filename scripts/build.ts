@@ -8,6 +8,7 @@ import {join} from "node:path";
 import {joinModules, thirdPartyNotices} from "./bundle.js";
 import {answerEarly} from "./early-answer.js";
 import {prepareCache, runLoaders, watchData} from "./framework.js";
+import {findStaleData, summarizeStaleData} from "./stale-data.js";
 
 const out = "dist";
 /** What Framework puts into every site, beside what the pages import. */
@@ -32,7 +33,9 @@ if (process.argv.includes("--watch")) {
   copyFileSync("data/verify/headroom-cluster.sh", join(out, "headroom-cluster.sh"));
   writeFileSync(join(out, "third-party-notices.txt"), thirdPartyNotices("site", [...ofFramework, ...carried]));
   writeFileSync(join(out, "content-security-policy.txt"), `${contentSecurityPolicy(pages)}\n`);
-  console.log("built dist/");
+  const staleData = summarizeStaleData(await findStaleData());
+  if (staleData) console.warn(staleData);
+  console.log("Built the site in dist/.");
 }
 
 /** Takes out the time at which a data loader ran, which Framework writes wherever a file is named; gives the pages. */

@@ -1,0 +1,49 @@
+// Finds the prices and data rows that are due for review. The build prints a summary, and `npm run stale` the details.
+
+import {rollups, sort, sum} from "d3-array";
+import {library, priceBook} from "../src/data/tables.js";
+import {staleRows} from "../src/lib/catalog/load.js";
+import {type PriceBookId, priceBooks, stalePrices} from "../src/lib/catalog/price-books.js";
+import {formatCount} from "../src/lib/text/format.js";
+
+export interface StaleData {
+  /** The number of prices that are over a year old, per price book and date. `asOf` is "" for undated prices. */
+  readonly prices: readonly {readonly book: PriceBookId; readonly asOf: string; readonly count: number}[];
+  /** One description per data row that is past its review date. */
+  readonly rows: readonly string[];
+}
+
+export async function findStaleData(today = new Date().toISOString().slice(0, 10)): Promise<StaleData> {
+  const prices = await Promise.all(
+    priceBooks.map(async (book) => {
+      const counts = rollups(
+        stalePrices(await priceBook(book), today),
+        ({length}) => length,
+        ({asOf}) => asOf ?? ""
+      );
+      return sort(counts, ([asOf]) => asOf).map(([asOf, count]) => ({book, asOf, count}));
+    })
+  );
+  return {prices: prices.flat(), rows: staleRows(await library(), today)};
+}
+
+/** Returns a one-line summary, or undefined if nothing is stale. */
+export function summarizeStaleData({prices, rows}: StaleData): string | undefined {
+  const priceCount = sum(prices, ({count}) => count);
+  const findings = [
+    priceCount > 0 && `${formatCount(priceCount, "prices")} undated or over a year old`,
+    rows.length > 0 && `${formatCount(rows.length, "data rows")} due for review`
+  ].filter(Boolean);
+  return findings.length ? `Note: ${findings.join(", ")}. Run "npm run stale" for details.` : undefined;
+}
+
+/** Returns one line per price book and date, and one line per data row. */
+export function listStaleData({prices, rows}: StaleData): string[] {
+  return [
+    ...prices.map(
+      ({book, asOf, count}) =>
+        `data/prices/${book}: ${formatCount(count, "prices")} ${asOf ? `dated ${asOf}` : "without a date"}`
+    ),
+    ...rows.map((row) => `data/${row}`)
+  ];
+}
