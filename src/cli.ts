@@ -20,8 +20,11 @@ import {parquetBeside} from "./system/write-parquet.js";
  * one line of what is wrong, or with the answer and one line of what the plan is and shall not be.
  */
 async function main(args: readonly string[]): Promise<void> {
-  const command = parseArguments(args);
-  if (command.name === "help") return writeOutput([(await import("./lib/cli/help.js")).helpText(helpTemplate())]);
+  const command = parseArguments(args, {isTerminal: process.stdout.isTTY});
+  if (command.name === "help") {
+    const {helpText} = await import("./lib/cli/help.js");
+    return writeOutput([helpText(helpTemplate(), command.words[0])]);
+  }
   const tables = await library();
   const {catalog} = tables;
   const files: Files = {

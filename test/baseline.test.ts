@@ -12,7 +12,7 @@ import {readFile} from "../src/system/read-file.js";
 import {answers} from "./answers.js";
 import {cliFiles} from "./cli-files.js";
 import {filtered} from "./filters.js";
-import {helpText} from "./help.js";
+import {commandHelp} from "./help.js";
 import {catalog, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";
 import {onprem as priced} from "./priced.js";
@@ -20,7 +20,8 @@ import {onprem as priced} from "./priced.js";
 // Not a check of the figures, which the goldens are: it makes a change of figures show in the diff. `npm run baseline` writes it.
 for (const {id, input} of presets) {
   test(`the plan of preset ${id} is the one committed`, async () => {
-    await expect(planText(plan(input, priced), priced)).toMatchFileSnapshot(`baseline/${id}.txt`);
+    const text = planText(plan(input, priced), priced, undefined, {details: true});
+    await expect(text).toMatchFileSnapshot(`baseline/${id}.txt`);
   });
 }
 
@@ -85,7 +86,7 @@ async function headroom(args: readonly string[], files: Map<string, string>) {
     );
   try {
     const command = parseArguments(args);
-    if (command.name === "help") return {output: helpText(), said};
+    if (command.name === "help") return {output: commandHelp(command.words[0]), said};
     const {
       output,
       over,

@@ -1,5 +1,8 @@
 import {helpTemplate} from "../src/data/tables.js";
-import {helpText as filled} from "../src/lib/cli/help.js";
+import {allHelpText, helpText as helpOf} from "../src/lib/cli/help.js";
 
-/** What --help prints, without the end of its last line. */
-export const helpText = () => filled(helpTemplate()).trimEnd();
+/** Returns the help of every command and then the overview, without the final line break. */
+export const helpText = (): string => allHelpText(helpTemplate()).trimEnd();
+
+/** Returns what `headroom COMMAND --help` prints, or `headroom --help` without a command. */
+export const commandHelp = (command?: string): string => helpOf(helpTemplate(), command).trimEnd();

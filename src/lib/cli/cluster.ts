@@ -62,11 +62,12 @@ export function runningScenario(looks: readonly Look[], saved: ScenarioInput, ca
   const found = scenarioOf(own, tables.queries, catalog);
   for (const key of fieldKeys) {
     const [is, planned] = [found, typed].map((input) => (input[key] === undefined ? "" : fieldText(key, input)));
-    if (is && planned && is !== planned) tell(`${fields[key].label}: ${is} there, ${planned} in this plan`);
+    if (is && planned && is !== planned) tell(`${fields[key].label}: ${is} in the snapshot, ${planned} in this plan`);
   }
-  if (own.unread.length) tell(`could not be read there: ${formatList(own.unread)}`);
+  if (own.unread.length) tell(`these sections could not be collected: ${formatList(own.unread)}`);
   const {clusters, machines} = found;
-  if (!clusters && !typed.clusters) tell("has no workload clusters yet: say with --clusters how many to plan");
+  if (!clusters && !typed.clusters)
+    tell("no workload clusters found. Set the number to plan for, such as --clusters 60.");
   const followed = typed.clusters && clusters && machines && Math.round((machines / clusters) * typed.clusters);
   const input = call.withFlags({...found, ...(followed && {machines: followed}), ...saved});
   if (command.name !== "verify")

@@ -35,7 +35,7 @@ export async function config(call: Call): Promise<Answer> {
   const wanted = (command.with ?? []).map((part) => naming("--with", () => oneOf(partNames, part)));
   if (diff !== undefined) {
     const before = await reading(`--diff ${diff}`, () => io.folder(diff));
-    if (!before.size) throw new Error(`--diff ${diff}: holds no configuration`);
+    if (!before.size) throw new Error(`--diff ${diff}: contains no configuration files`);
     const changes = fileChanges(before, filesFor(context, [...wanted, ...partsIn(new Set(before.keys()), context)]));
     const isJson = command.format === "json";
     return {output: isJson ? json({schema: "headroom.config-diff/1", changes}) : `${changesText(changes)}\n`};
@@ -72,9 +72,9 @@ async function checked(
     return [text, checkText(text, versions, tables())] as const;
   });
   const output = format === "json" ? json({schema: "headroom.config-check/1", ...result}) : `${checkedText(result)}\n`;
-  const nothing = text.trim() ? "nothing was checked" : "is empty: nothing was checked";
+  const nothing = text.trim() ? "nothing was checked" : "the file is empty, so nothing was checked";
   if (result.isEmpty) return {output, over: `${file}: ${nothing}`, exitCode: exitCode("nothingChecked")};
-  const noun = result.findings.every(({name}) => name.startsWith("-")) ? "wrong flags" : "wrong names";
+  const noun = result.findings.every(({name}) => name.startsWith("-")) ? "invalid flags" : "invalid settings";
   return {output, over: result.wrong ? `${file}: ${formatCount(result.wrong, noun)}` : ""};
 }
 

@@ -24,11 +24,11 @@ export function costProblem(
 ): string | undefined {
   if (most === undefined || !cost) return undefined;
   const {month, unpriced} = cost;
-  if (month.plan > most) return `${formatUsd(month.plan)} a month, which is more than ${formatUsd(most)}`;
+  if (month.plan > most) return `${formatUsd(month.plan)}/month exceeds the limit of ${formatUsd(most)}/month`;
   const [first] = unpriced;
   if (!first) return undefined;
-  const parts = formatCount(unpriced.length, "parts");
-  return `not known to be within ${formatUsd(most)} a month, as ${parts} of the bill ${unpriced.length === 1 ? "has" : "have"} no price: ${first.message.replace(/\.$/, "")}`;
+  const parts = formatCount(unpriced.length, "BOM items");
+  return `cannot check the limit of ${formatUsd(most)}/month because ${parts} ${unpriced.length === 1 ? "has" : "have"} no price: ${first.message.replace(/\.$/, "")}`;
 }
 
 /** A plan, or one of the months of a growing fleet, whose cost has what lasts from the months before. */
@@ -43,6 +43,8 @@ interface Call {
   readonly files: {readonly say: (sentence: string) => void};
 }
 
+const FAILURE_PREFIX = "check failed: ";
+
 /** The conditions of --fail-on that fail, each at its first month, in one line; "" where none does. */
 export function failedChecks(months: readonly Checked[], catalog: Catalog, {command, files}: Call): string {
   const {limit: hardest, quota, usdPerMonth} = command.failOn ?? {};
@@ -51,7 +53,7 @@ export function failedChecks(months: readonly Checked[], catalog: Catalog, {comm
   const firstFailure = (name: string, problemsOf: (month: Checked) => readonly string[]) => {
     const month = months.find((one) => problemsOf(one).length);
     const subject = [name, month?.fleet && `from ${month.fleet.date}`].filter(Boolean).join(" ");
-    return month ? problemsOf(month).map((problem) => (subject ? `${subject}, ${problem}` : problem)) : [];
+    return month ? problemsOf(month).map((problem) => (subject ? `${subject}: ${problem}` : problem)) : [];
   };
   const limitsOver = ({plan}: Checked) =>
     hardest ? plan.limits.filter((limit) => limit.status === "over" && isInClass(limit, hardest)) : [];
@@ -66,18 +68,18 @@ export function failedChecks(months: readonly Checked[], catalog: Catalog, {comm
       return [costProblem(paid, usdPerMonth) ?? []].flat();
     })
   ];
-  return failures.length ? `over: ${failures.join("; ")}` : "";
+  return failures.length ? `${FAILURE_PREFIX}${failures.join("; ")}` : "";
 }
 
 /** Returns the closing paragraph of a Markdown report that fails `--fail-on`, or "" if it passes. */
 export function failureMarkdown(failure: string): string {
-  return failure && `\n**Fails.** ${escapeMarkdown(failure)}\n`;
+  return failure && `\n**Check failed:** ${escapeMarkdown(failure.replace(FAILURE_PREFIX, ""))}\n`;
 }
 
-/** "residency, the clusters of ..."; limits are listed by themselves. */
+/** "residency: the clusters of ..."; limits are listed by themselves. */
 function obstacles({plan}: Checked): string[] {
   return plan.notices.flatMap(({code, obstacle}) =>
-    obstacle && code !== "limit-hard" ? [`${code}, ${obstacle.replace(/\.$/, "")}`] : []
+    obstacle && code !== "limit-hard" ? [`${code}: ${obstacle.replace(/\.$/, "")}`] : []
   );
 }
 

@@ -22,6 +22,8 @@ export interface Flag<Value = unknown> {
   /** The words that it takes with each command, where it takes no others. */
   readonly words?: Readonly<Record<string, readonly string[]>>;
   readonly help: string;
+  /** Replaces `help` for the commands in which the flag means something else. */
+  readonly helpByCommand?: Readonly<Record<string, string>>;
 }
 
 const readBy =
@@ -64,67 +66,107 @@ const PRICED = "plan compare layouts explain risk grow sweep";
  * A command has its value under its key; the flag is the key in kebab-case.
  */
 export const flags = {
-  scenario: text("FILE", OF_ONE_PLAN)`a scenario or plan saved as JSON; flags override it`,
+  scenario: text("FILE", OF_ONE_PLAN)`Scenario or plan saved as JSON. Flags override its values.`,
   cluster: text("FILE...", OF_ONE_PLAN)`
-    what the script of headroom cluster wrote about a running management cluster: its fleet, its nodes and what was
-    measured there. Of several files, or a folder of them, also how fast it grows; scenario and flags override it`,
+    Snapshot of a running management cluster (see "headroom cluster --help"). It supplies the fleet size, existing nodes
+    and measured usage. Several snapshots, or a directory of them, also supply the growth rate. A scenario file and
+    flags override these values.`,
   madeBy: text("FILE", "verify")`
-    the scenario or plan that the cluster was made by: says where it differs, and likely why`,
-  book: text("FILE", PRICED)`your own price book as CSV or Excel workbook, with the columns that the cost page writes`,
-  confirmPrices: readBy(splitList, "LIST", `${OF_ONE_PLAN} compare`)`ids of prices that are right though a hundred times
-    off Headroom's, or all: no warning is given for them`,
-  format: choice("FORMAT", formats)`what is written; the first is the default`,
-  rows: choice("WHAT", rows)`what the rows of CSV are; the first is the default`,
-  failOn: readBy(readFailOn, "WHAT", "plan compare grow verify")`
-    exit with 3 if the plan, or the last that is compared, cannot be built or exceeds a limit: hard, advice (hard or
-    advice) or policy (any); quota, if it needs more than the quotas of --quota or the provider's defaults, and says
-    which it could not check; "cost>50000", if it costs more USD a month; or several, comma-separated. With it, verify
-    fails on nothing else`,
+    Scenario or plan that the cluster was deployed from. The report lists the differences and their likely causes.`,
+  book: text("FILE", PRICED)`Custom price book as a CSV or Excel file, in the format that the Cost page exports.`,
+  confirmPrices: readBy(splitList, "LIST", `${OF_ONE_PLAN} compare`)`
+    Price IDs, or "all", for which to suppress the warning that a price differs 100× from the built-in price.`,
+  format: choice("FORMAT", formats)`Output format.`,
+  details: toggle("plan")`
+    Add the action plan, per-node requirements, optional tiers, cost breakdown, all limits, quotas and notes. Implies
+    --format table.`,
+  rows: choice("NAME", rows)`Table to export. Implies --format csv.`,
+  failOn: {
+    ...readBy(readFailOn, "LIST", "plan compare grow verify")`
+      Exit with status 3 if the plan meets any of these comma-separated conditions. ((conditions))`,
+    helpByCommand: {
+      compare: "Exit with status 3 if the last scenario meets any of these comma-separated conditions. ((conditions))",
+      grow: "Exit with status 3 if any month meets any of these comma-separated conditions. ((conditions))",
+      verify:
+        "Exit with status 3 only for these comma-separated conditions, instead of for missed targets. ((conditions))"
+    }
+  },
   today: readBy(readDay, "DATE", "plan compare grow config verify")`
-    orders due before this day are late, such as 2027-01-31; today by default`,
-  neededBy: readBy(readDay, "DATE", "plan")`when --format order is needed; by default as soon as it can come`,
-  out: text("PATH", "config sweep prices")`
-    the directory of config, which must be empty, or the file, which must not exist`,
-  force: toggle("config sweep prices")`overwrite what is there; other files of a directory are kept`,
-  with: readBy(readNames, "NAME,...", "config")`further files: ((parts)). Without it only the way that the plan takes`,
-  diff: text("DIR", "config")`a directory written by --out; prints the lines that would change, and writes nothing`,
-  check: text("FILE", "config")`checks the flags of a manifest, list, patch, chart's values, kubeadm's, RKE2's or k3s'
-    configuration, systemd unit or script; up to 64 MB. Exits with 3 if one is wrong, with 4 if it knows none of them`,
-  etcdVersion: text("V", "config")`a minor version of etcd, such as v3.5; by default ((etcd))`,
-  kubernetesVersion: text("V", "config")`a minor version of Kubernetes, such as v1.33; by default ((kubernetes))`,
-  fio: text("FILE...", "verify")`the JSON output of fio, from one node or several; repeat the flag for each file`,
-  prometheus: text("FILE...", "verify")`the answers collected by the script, or one in a file named after its query`,
-  objects: text("FILE...", "verify")`the Cluster API objects, as listed by --print kubectl or by kubectl itself`,
-  managementCluster: text("ID", "verify config")`
-    which one of the plan was measured, or is configured, such as mc2; the largest by default`,
-  print: choice("WHAT", scripts)`the command or script to measure with`,
-  growth: text("FILE", OF_ONE_PLAN)`the fields of growth alone, as JSON; flags override them`,
-  step: readBy(readStep, "N", OF_ONE_PLAN)`the same as --purchase-months, over which it wins`,
-  uncertain: readBy(readMarks, "LIST", "risk grow")`ranges of uncertain figures, comma-separated:
-    input/clusters=250~300~400 for low, likely and high, price/onprem/pue=P1.4~1.5~1.8 for P10, P50 and P90,
-    constant/bolt-factor=1.2 for one value; grow also takes growth/clustersPercent and the like. With it, --draws or
-    --seed, grow also gives chances, and bands of cost and utilisation`,
-  draws: readBy(readDraws, "N", "risk grow")`how many plans are drawn; ((draws)) by default`,
-  seed: readBy(readSeed, "N", "risk grow")`the same seed draws the same plans`,
-  outcome: readBy(readOutcome, "WHAT", "risk")`the figure whose drivers are shown; ((riskOutcomes)), or limit/ID such as
-    limit/etcd-db`,
-  regionsCount: text("AXIS", "sweep")`how many regions with equal shares, such as 1..5`,
-  shard: readBy(parseShard, "I/N", "sweep")`only part I of N, from 1; all parts in order make up the whole`,
-  parquet: toggle("sweep")`
-    also writes the rows as Parquet, next to the file of --out; needs the package @duckdb/node-api`,
-  job: text("N", "sweep")`prints a Kubernetes Indexed Job of N parts instead; it needs --image`,
-  image: text("IMAGE", "sweep")`the Job's container image, with this repository and its packages as working directory`,
-  claim: text("NAME", "sweep")`the volume claim the Job writes its parts to; headroom-sweep by default`,
-  parallelism: text("N", "sweep")`how many parts of the Job run at once; all by default`,
-  cloud: choice("CLOUD", {prices: listedClouds})`whose list is read`,
-  region: readBy(readNames, "LIST", "prices")`regions of that cloud, such as westeurope,northeurope`,
-  from: readBy(readAddress, "URL", "prices")`
-    address of the price list, such as a mirror; by default the provider's own`,
-  keyFile: text("FILE", "prices")`a file with the API key that Google's price list requires`,
-  port: readBy(readPort, "N", "serve")`3000 by default`,
-  host: text("NAME", "serve")`127.0.0.1 by default, which other machines cannot reach`,
-  help: toggle(commands.join(" "))`this text`
+    Date to plan from, such as 2027-01-31. Orders due earlier are marked late. Default: the current date.`,
+  neededBy: readBy(readDay, "DATE", "plan")`
+    Required delivery date for the order. Implies --format order. Default: the earliest possible date.`,
+  out: {
+    ...text("PATH", "config sweep prices")`Output file. It must not exist unless you add --force.`,
+    helpByCommand: {config: "Output directory. It must be empty unless you add --force."}
+  },
+  force: {
+    ...toggle("config sweep prices")`Overwrite the output file.`,
+    helpByCommand: {config: "Overwrite generated files in the output directory. Other files are kept."}
+  },
+  with: readBy(readNames, "NAME,...", "config")`
+    Optional files to add. By default, only the required files are generated. Values: ((parts)).`,
+  diff: text(
+    "DIR",
+    "config"
+  )`Directory previously written by --out. Prints the lines that would change, and writes nothing.`,
+  check: text("FILE", "config")`
+    Validate the component flags in a manifest, flag list, patch, Helm values file, systemd unit, script, or kubeadm,
+    RKE2 or k3s configuration (up to 64 MB). Exits with status 3 if a flag is invalid, or 4 if none is recognized.`,
+  etcdVersion: text("VERSION", "config")`etcd minor version, such as v3.5. Default: ((etcd)).`,
+  kubernetesVersion: text("VERSION", "config")`Kubernetes minor version, such as v1.33. Default: ((kubernetes)).`,
+  fio: text("FILE...", "verify")`JSON output of fio from one or more nodes. Repeat the flag for each file.`,
+  prometheus: text("FILE...", "verify")`
+    Query results from the "--print promql" script, or a single result in a file named after its query.`,
+  objects: text("FILE...", "verify")`Cluster API objects, as listed by kubectl or by the "--print kubectl" script.`,
+  managementCluster: {
+    ...text("ID", "verify config")`Management cluster that was measured, such as mc2. Default: the largest.`,
+    helpByCommand: {config: "Management cluster to configure, such as mc2. Default: the largest."}
+  },
+  print: {
+    ...choice("TOOL", scripts)`Print the command or script that collects the measurements.`,
+    helpByCommand: {cluster: "Print the snapshot script."}
+  },
+  growth: text("FILE", OF_ONE_PLAN)`JSON file with growth settings only. Flags override its values.`,
+  step: readBy(readStep, "N", OF_ONE_PLAN)`Same as --purchase-months. Takes precedence if both are set.`,
+  uncertain: {
+    ...readBy(readMarks, "LIST", "risk grow")`Comma-separated ranges for uncertain parameters. ((ranges))`,
+    helpByCommand: {
+      grow: `Comma-separated ranges for uncertain parameters, including growth settings such as growth/clustersPercent.
+        This flag, --draws or --seed adds probabilities and P10 to P90 ranges to the forecast. ((ranges))`
+    }
+  },
+  draws: readBy(readDraws, "N", "risk grow")`Number of simulations. Default: ((draws)).`,
+  seed: readBy(readSeed, "N", "risk grow")`Random seed. The same seed gives the same results. Default: ((seed)).`,
+  outcome: readBy(readOutcome, "NAME", "risk")`
+    Result to run the sensitivity analysis on. Values: ((riskOutcomes)), or limit/ID such as limit/etcd-db. Default:
+    month (the amortized monthly cost).`,
+  regionsCount: text("RANGE", "sweep")`Number of equally sized regions, such as 1..5.`,
+  shard: readBy(parseShard, "I/N", "sweep")`
+    Run only shard I of N, counting from 1. Concatenate the shards in order to get the full sweep.`,
+  parquet: toggle("sweep")`Also write a Parquet file next to the --out file. Requires the @duckdb/node-api package.`,
+  job: text("N", "sweep")`Print a Kubernetes Indexed Job that runs the sweep in N shards. Requires --image.`,
+  image: text("IMAGE", "sweep")`
+    Container image for the Job. Its working directory must contain the Headroom repository and its dependencies.`,
+  claim: text("NAME", "sweep")`PersistentVolumeClaim that the Job writes to. Default: headroom-sweep.`,
+  parallelism: text("N", "sweep")`Number of shards that the Job runs concurrently. Default: all.`,
+  cloud: choice("CLOUD", {prices: listedClouds})`Cloud provider.`,
+  region: readBy(readNames, "LIST", "prices")`Cloud regions, such as westeurope,northeurope.`,
+  from: readBy(
+    readAddress,
+    "URL",
+    "prices"
+  )`URL of the price list, such as a mirror. Default: the provider's public API.`,
+  keyFile: text("FILE", "prices")`File that contains an API key. Required for Google Cloud.`,
+  port: readBy(readPort, "N", "serve")`Port to listen on. Default: 3000.`,
+  host: text("NAME", "serve")`Address to listen on. Default: 127.0.0.1, which accepts only local connections.`,
+  help: toggle(commands.join(" "))`Show this help.`
 } satisfies Record<string, Flag>;
+
+/** Returns the default format of a command when standard output is a terminal, or undefined if it has no formats. */
+export function terminalFormat(command: string): string | undefined {
+  const available: readonly string[] = flags.format.words?.[command] ?? [];
+  return available.includes("table") ? "table" : available[0];
+}
 
 export type FlagKey = keyof typeof flags;
 
@@ -138,7 +180,7 @@ function readNames(given: string): string[] {
 }
 
 function readDay(given: string): string {
-  const takes = "must be a day such as 2027-01-31";
+  const takes = "must be a date such as 2027-01-31";
   const read = readDate(given, {takes});
   if ("problem" in read) throw new Error(read.problem);
   return read.date.length < "2027-01-31".length ? refuse(takes, given) : read.date;
@@ -154,7 +196,7 @@ function readPort(given: string): number {
 
 function readAddress(given: string): string {
   const isOfWeb = URL.canParse(given) && ["http:", "https:"].includes(new URL(given).protocol);
-  return isOfWeb ? given : refuse("must be an address such as https://example.org/prices", given);
+  return isOfWeb ? given : refuse("must be a URL such as https://example.org/prices", given);
 }
 
 function readOutcome(given: string) {
@@ -169,7 +211,7 @@ function readMarks(given: string): UserSpreads {
     const [id = "", ...value] = part.split("=").map((side) => side.trim());
     const read = parseSpread(value.join("="), id);
     if ("problem" in read) throw new Error(`${id} ${read.problem}`);
-    if (marks.has(id)) throw new Error(`${id} is given twice`);
+    if (marks.has(id)) throw new Error(`${id} is specified twice`);
     marks.set(id, read.spread);
   }
   return Object.fromEntries(marks);
@@ -183,7 +225,7 @@ export interface FailOn {
 }
 
 function readFailOn(given: string): FailOn {
-  const takes = `must be one of ${limitClasses.join(", ")}, quota or cost>USD a month, such as "cost>50000"`;
+  const takes = 'must be hard, soft, policy, quota or a monthly cost limit in USD, such as "cost>50000"';
   const conditions = given.split(/,(?!\d)/).map((part): FailOn => {
     const word = optionNamed(part.trim(), [...limitClasses, "quota"]);
     if (word) return word === "quota" ? {quota: true} : {limit: word};

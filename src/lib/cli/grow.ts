@@ -23,7 +23,7 @@ export async function grow(call: Call): Promise<Answer> {
   const {input: scenario, catalog} = await pricedScenario(call);
   const input = fromFirstMilestone(scenario, today);
   if (input.mode === "milestones" && !input.milestones?.length)
-    throw new Error("--milestones must have at least one line where mode is milestones, got none");
+    throw new Error("--mode milestones requires at least one milestone, such as --milestones 2027-06:400:8000");
   const ahead = growthOf(input, catalog, today);
   for (const sentence of unusedFlags(command, ahead.growth)) files.say(sentence);
   const [now] = ahead.months;
@@ -55,18 +55,18 @@ function unusedFlags({input, step}: Command, {settings: {mode, milestones}, scen
   const given = (isUnused: (key: string) => boolean) =>
     Object.keys({...input, ...(step && {step})}).flatMap((key) => (isUnused(key) ? `--${flagOf(key)}` : []));
   const changeNothing = (flags: string[], why: string) =>
-    flags.length ? [`${formatList(flags)} ${flags.length === 1 ? "changes" : "change"} nothing ${why}`] : [];
+    flags.length ? [`${formatList(flags)} ${flags.length === 1 ? "has" : "have"} no effect ${why}`] : [];
   const isReplaced = mode === "milestones" && first !== undefined && first.date <= start;
   const ofFleet = given((key) => isReplaced && ["clusters", "machines"].includes(key));
   const ofOtherModes = given((key) => isOfMode(key) && !fieldsOfMode[mode].includes(key));
   const ofHardware = given(
     (key) => scenario.priceBook !== "onprem" && ["leadMonths", "leadDays", "startsOnDelivery", "step"].includes(key)
   );
-  const replaced = `the first of them, ${first?.date}, is not after the start, ${start}`;
+  const replaced = `the first milestone (${first?.date}) is on or before the start date (${start})`;
   return [
-    ...(ofFleet.length ? [`the milestones override ${formatList(ofFleet)}: ${replaced}`] : []),
+    ...(ofFleet.length ? [`the milestones override ${formatList(ofFleet)} because ${replaced}`] : []),
     ...changeNothing(ofOtherModes, `with --mode ${mode}`),
-    ...changeNothing(ofHardware, "with the prices of a cloud")
+    ...changeNothing(ofHardware, "with a cloud price book")
   ];
 }
 

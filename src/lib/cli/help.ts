@@ -1,69 +1,222 @@
+/** Builds the help text from data/text/help.txt, the flag table and the scenario fields. */
+
 import {MOST_COMPARED} from "../compare/comparison.js";
 import {partNames} from "../config/parts.js";
 import {defaultWords} from "../config/versions.js";
 import {filledText} from "../config/yaml.js";
 import {certainAsData} from "../risk/parameters.js";
-import {type Field, specialValueOf} from "../scenario/field-kinds.js";
-import {fieldKeys, fields, flagOf} from "../scenario/fields.js";
+import {type ChoiceField, type Field, type NumberField, specialValueOf} from "../scenario/field-kinds.js";
+import {type FieldKey, fieldKeys, fields, fieldsOf, flagOf, groups} from "../scenario/fields.js";
+import {standardFlag, standardValue} from "../scenario/flag-names.js";
 import {runsOnChoices} from "../scenario/runs-on.js";
-import {type Flag, flags, riskOutcomes} from "./flags.js";
+import {formatList, paragraphs} from "../text/format.js";
+import {keepTogether, section, wrap} from "../text/terminal.js";
+import {commands, type Flag, type FlagKey, flags, riskOutcomes, terminalFormat} from "./flags.js";
 
-/** @param template data/text/help.txt, whose places take what the command line reads */
-export function helpText(template: string): string {
-  const places = {
-    ...defaultWords,
-    services: runsOnChoices.flatMap(({id, input}) => (input.managedControlPlane ? id : [])).join(", "),
-    parts: partNames.join(", "),
-    riskOutcomes: riskOutcomes.join(", "),
-    mostCompared: MOST_COMPARED,
-    draws: certainAsData.draws
+type Key = FlagKey | FieldKey;
+
+const fleetFlags: readonly Key[] = ["clusters", "machines", "provider", "platform", "regions", "scenario"];
+
+/** The flags that each command lists first. */
+const commonFlags: Readonly<Record<string, readonly Key[]>> = {
+  plan: [...fleetFlags, "growthPercent", "centraliseMetrics", "format", "details", "failOn"],
+  grow: [...fleetFlags, "growthPercent", "to", "by", "horizon", "format", "rows", "failOn"],
+  layouts: [...fleetFlags, "remoteManagement", "environments", "outageMinutes", "residency", "upgradeFirst", "format"],
+  compare: ["format", "failOn", "priceBook"],
+  risk: [...fleetFlags, "outcome", "uncertain", "draws", "format"],
+  explain: [...fleetFlags, "format"],
+  sweep: [...fleetFlags, "out", "force", "format"],
+  config: ["out", "force", "with", "diff", "check", ...fleetFlags],
+  cluster: ["print"],
+  verify: ["cluster", "madeBy", "fio", "prometheus", "objects", "print", "format", "failOn", "clusters", "scenario"],
+  prices: ["cloud", "region", "out"],
+  serve: ["port", "host", ...fleetFlags]
+};
+
+/** The column at which flag descriptions start. */
+const DESCRIPTION_COLUMN = 32;
+
+const places = {
+  ...defaultWords,
+  parts: partNames.join(", "),
+  riskOutcomes: riskOutcomes.join(", "),
+  mostCompared: MOST_COMPARED,
+  draws: certainAsData.draws,
+  seed: certainAsData.seed,
+  conditions: [
+    "",
+    "hard: the plan is infeasible or exceeds a hard limit.",
+    "soft (or advice): the same, or it exceeds a soft limit.",
+    "policy: the plan is infeasible or exceeds any limit or cap.",
+    "quota: it exceeds --quota or a default provider quota. Quotas that cannot be checked are listed.",
+    '"cost>50000": its amortized monthly cost exceeds $50,000.'
+  ].join("\n"),
+  ranges: [
+    "",
+    "Low, likely, high: input/clusters=250~300~400",
+    "P10, P50, P90: price/onprem/pue=P1.4~1.5~1.8",
+    "Fixed value: constant/bolt-factor=1.2"
+  ].join("\n")
+};
+
+/**
+ * Returns the help of a command, or the overview if no command is given.
+ *
+ * @param template The text of data/text/help.txt: the overview, then one section per command that starts with `== NAME`.
+ */
+export function helpText(template: string, command?: string): string {
+  const [overview = "", ...sections] = template.split(/^== /m);
+  if (command === undefined) return filledText(overview, places);
+
+  const text = sections.find((one) => one.startsWith(`${command}\n`));
+  if (text === undefined) throw new Error(`data/text/help.txt has no section for ${command}`);
+  return filledText(text.slice(command.length + 1), {...places, flags: describeFlags(command)});
+}
+
+/** Returns the help of every command, followed by the overview. */
+export function allHelpText(template: string): string {
+  return [...commands.map((command) => helpText(template, command)), helpText(template)].join("\n");
+}
+
+/** Lists the flags of a command: the common ones, its other flags, and then the scenario fields by group. */
+function describeFlags(command: string): string {
+  const common = commonFlags[command] ?? [];
+  const list = (title: string, keys: readonly Key[]) => section(title, ...keys.map((key) => describe(key, command)));
+
+  // The cluster command tolerates scenario flags, but they have no effect on its script.
+  if (command === "cluster") return list("Flags", common);
+
+  const isOther = (key: Key) => !common.includes(key);
+  const own = (Object.keys(flags) as FlagKey[]).filter((key) => flags[key].commands.includes(command));
+  const fieldGroups = command === "prices" ? [] : groups;
+  return paragraphs(
+    list("Common flags", common),
+    list("Other flags", own.filter(isOther)),
+    ...fieldGroups.map((group) => list(`Scenario flags (${group})`, fieldsOf(group).filter(isOther))),
+    'Use - as a FILE to read standard input. Run "headroom --help" to see the exit codes.'
+  );
+}
+
+/** What the help says about a flag. */
+interface Entry {
+  /** The placeholder for its value, or "" if it takes none. */
+  readonly value: string;
+  readonly sentences: readonly (string | false | undefined)[];
+}
+
+function describe(key: Key, command: string): string {
+  const released = flagOf(key);
+  const name = standardFlag(released);
+  const {value, sentences} = isField(key) ? fieldEntry(key) : flagEntry(flags[key], command);
+  const alias = name !== released && keepTogether(`Alias: --${released}.`);
+  const description = [...sentences, alias].filter(Boolean).join(" ");
+
+  const usage = `  --${name} ${value}`.trimEnd();
+  if (usage.length + 2 <= DESCRIPTION_COLUMN) return wrap(description, usage.padEnd(DESCRIPTION_COLUMN));
+  return `${usage}\n${wrap(description, " ".repeat(DESCRIPTION_COLUMN))}`;
+}
+
+function isField(key: Key): key is FieldKey {
+  return fieldKeys.some((field) => field === key);
+}
+
+function flagEntry(flag: Flag, command: string): Entry {
+  const help = filledText(joinLines(flag.helpByCommand?.[command] ?? flag.help), places).trimEnd();
+  const words = flag.words?.[command];
+  return {
+    value: flag.value,
+    sentences: [
+      help,
+      words && listValues(words),
+      flag === flags.format && describeDefaultFormat(command),
+      flag === flags.rows && `Default: ${words?.[0]}.`
+    ]
   };
-  return filledText(template, {
-    ...places,
-    flags: Object.entries(flags).map(([key, flag]) =>
-      entry(`${flagOf(key)} ${flag.value}`, filledText(about(flag), places))
-    ),
-    fields: fieldKeys.map((key) => flagLine(flagOf(key), fields[key]))
-  });
 }
 
-/** The commands are named where they are few. */
-function about({commands, words, help}: Flag): string {
-  const choices = Object.entries(words ?? {}).map(([command, names]) => `${command}: ${names.join(", ")}`);
-  if (choices.length) return `${help}; ${choices.join("; ")}`;
-  return commands.length > 4 ? help : `${commands.join(", ")}: ${help}`;
+function describeDefaultFormat(command: string): string {
+  const piped = flags.format.words?.[command]?.[0];
+  const atTerminal = terminalFormat(command);
+  return atTerminal === piped ? `Default: ${piped}.` : `Default: ${atTerminal} in a terminal, otherwise ${piped}.`;
 }
 
-function entry(flag: string, help: string): string {
-  const lines = help.replace(/\s+/g, " ").match(/\S.{0,99}(?= )|\S+/g) ?? [];
-  return `  --${flag.padEnd(22)} ${lines.join(`\n${" ".repeat(27)}`)}`;
+function fieldEntry(key: FieldKey): Entry {
+  const field: Field = fields[key];
+  const {value, sentences} = describeValues(field, flagOf(key));
+  return {value, sentences: [joinLines(field.help), ...sentences, key === "provider" && describeManagedServices()]};
 }
 
-const flagLine = (flag: string, field: Field) => `  --${flag.padEnd(26)} ${field.help} ${takes(field)}`;
+function describeManagedServices(): string {
+  const services = runsOnChoices.flatMap(({id, input}) => (input.managedControlPlane ? id : []));
+  return `Use ${formatList(services, "or")} for managed node pools and managed control planes, including the management cluster's.`;
+}
 
-function takes(field: Field): string {
+/** Describes the values that a scenario field accepts, and its default. */
+function describeValues(field: Field, flag: string): Entry {
+  const entry = (value: string, ...sentences: Entry["sentences"]): Entry => ({value, sentences});
+  const byDefault = (value: unknown) => keepTogether(`Default: ${value}.`);
+
   switch (field.type) {
     case "number":
-      return `[${specialValueOf(field) ? `${specialValueOf(field)} or ` : ""}${field.among?.join(", ") ?? `${field.min} to ${field.max}`}${typeof field.default === "number" ? `; ${field.default}` : ""}]`;
+      return entry("N", describeRange(field), field.default !== "derived" && byDefault(field.default));
     case "date":
-      return `[${field.default}, 2027-01 or 2027-01-31]`;
+      return entry("DATE", "Format: YYYY-MM or YYYY-MM-DD.", byDefault(field.default));
     case "switch":
-      return `[true or false; ${field.default}]`;
-    case "classes":
-      return `[up to ${field.most} classes, or a file with a row for each class or cluster, also as kubectl, tanzu or rancher list them]`;
-    case "environments":
-      return `[up to ${field.most} environments]`;
-    case "milestones":
-      return `[up to ${field.most} such as 2027-06:400:8000, or a CSV file or Excel workbook with these columns]`;
-    case "amounts":
-      return `[up to ${field.most} of ${field.names?.join(", ") ?? "any name"}${field.sizes ? `, for up to ${field.sizes} sizes; or a file of hosts, also of RVTools` : ""}]`;
-    case "names":
-      return `[up to ${field.most} names]`;
+      return entry("BOOL", listValues(["true", "false"]), byDefault(field.default));
     case "choice":
-      return `[${field.options.join(", ")}; ${field.default}]`;
+      return entry(
+        "NAME",
+        listValues(field.options.map((one) => nameOption(one, field, flag))),
+        byDefault(field.default)
+      );
     case "text":
-      return `[up to ${field.most} characters]`;
+      return entry("TEXT", `Up to ${field.most} characters.`);
     case "regions":
-      return `[1 to ${field.most} regions; ${field.default[0]?.name}]`;
+      return entry("LIST", `Up to ${field.most} regions.`, byDefault(field.default[0]?.name));
+    case "environments":
+      return entry("LIST", `Up to ${field.most} environments.`);
+    case "names":
+      return entry("LIST", `Up to ${field.most} names.`);
+    case "classes":
+      return entry(
+        "LIST|FILE",
+        `Up to ${field.most} profiles.`,
+        "FILE has one row per profile or cluster, and can be a cluster list from kubectl, tanzu or rancher."
+      );
+    case "milestones":
+      return entry(
+        "LIST|FILE",
+        `Up to ${field.most} milestones, such as 2027-06:400:8000.`,
+        "FILE is a CSV or Excel file with the same columns."
+      );
+    case "amounts": {
+      if (flag === "currency") return entry("CODE:RATE");
+      const keys = field.names?.map((name) => standardValue(flag, name));
+      const accepted = keys ? `Keys: ${keys.join(", ")}.` : `Up to ${field.most} entries.`;
+      if (!field.sizes) return entry("KEY:N,...", accepted);
+      return entry("LIST|FILE", accepted, `Up to ${field.sizes} host sizes. FILE is a host list or an RVTools export.`);
+    }
   }
+}
+
+function describeRange(field: NumberField): string {
+  const special = specialValueOf(field);
+  if (field.among) return listValues([...(special ? [special] : []), ...field.among.map(String)]);
+  return `Range: ${field.min} to ${field.max}.`;
+}
+
+/** Returns an option as the user types it, with its label on the site if the two differ: "multi (Centralized)". */
+function nameOption(option: string, {words}: ChoiceField, flag: string): string {
+  const name = standardValue(flag, option);
+  const label = words?.[option];
+  const letters = (text: string) => text.toLowerCase().replace(/[^a-z\d]/g, "");
+  return label && name === option && !letters(label).includes(letters(name)) ? `${name} (${label})` : name;
+}
+
+function joinLines(text: string): string {
+  return text.replace(/\s+/g, " ");
+}
+
+function listValues(values: readonly string[]): string {
+  return `${values.length === 1 ? "Value" : "Values"}: ${values.join(", ")}.`;
 }

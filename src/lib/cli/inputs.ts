@@ -8,14 +8,14 @@ import {once} from "../model/once.js";
 import {quotaProblem} from "../plan/open-quotas.js";
 import {spreadProblemIn} from "../risk/marks.js";
 import {certainAsData, type Uncertainty} from "../risk/parameters.js";
-import {flagOf, type ScenarioInput} from "../scenario/fields.js";
+import type {ScenarioInput} from "../scenario/fields.js";
 import {type GrowthFile, parseGrowthFile, parseScenarioFile} from "../scenario/file.js";
 import {formatAmounts} from "../scenario/parse.js";
 import {VERSION, withOwnBook} from "../scenario/released.js";
 import {bookOfScenario, completeScenario, scenarioProblem} from "../scenario/scenario.js";
 import {firstTen, formatList} from "../text/format.js";
 import {messageOf} from "../text/parse.js";
-import type {Command} from "./arguments.js";
+import {type Command, flagName} from "./arguments.js";
 import type {Files} from "./files.js";
 
 export type Call = Awaited<ReturnType<typeof callOf>>;
@@ -39,7 +39,7 @@ export async function callOf(typed: Command, catalog: Catalog, files: Files) {
       const merged = {...growth.defaults, ...saved, ...command.input};
       const input = command.input.prices ? withOwnBook(merged) : merged;
       const problem = scenarioProblem(input);
-      if (problem) throw new Error(`--${flagOf(problem.field)} ${problem.message}`);
+      if (problem) throw new Error(`${flagName(problem.field, command)} ${problem.message}`);
       return input;
     },
     /** Typed into a flag, a price that no book has is a slip. Links and files keep theirs, which may be of another book. */
@@ -50,9 +50,9 @@ export async function callOf(typed: Command, catalog: Catalog, files: Files) {
       );
       const unknown = Object.keys(prices).find((id) => !books.some((one) => changeableIds(one).has(id)));
       if (unknown === undefined) return;
-      const of = only ? `the book ${only}` : "a price book";
+      const of = only ? `the ${only} price book` : "a price book";
       throw new Error(
-        `--prices must name prices of ${of}, as the cost page lists them, got ${JSON.stringify(unknown)}`
+        `--prices must use price IDs from ${of} (listed on the Cost page), got ${JSON.stringify(unknown)}`
       );
     }
   };
@@ -77,7 +77,7 @@ export async function scenarioOf(call: Call): Promise<ScenarioInput> {
   await call.rejectUnknownPrice(command.input, bookOfScenario(input));
   const {quota = {}, quotaEach = {}} = command.input;
   const problem = quotaProblem({...completeScenario(input, call.catalog), quota, quotaEach}, call.catalog, true);
-  if (problem) throw new Error(`--${flagOf(problem.field)} ${problem.message}`);
+  if (problem) throw new Error(`${flagName(problem.field, command)} ${problem.message}`);
   return input;
 }
 
@@ -94,7 +94,7 @@ export async function savedScenario(call: Call): Promise<ScenarioInput> {
 export async function readScenario(file: string, called: string, {catalog, files}: Call): Promise<ScenarioInput> {
   const {input, readings = []} = await reading(called, () => parseScenarioFile(files.read(file), catalog));
   for (const {note, written} of readings)
-    files.say(`${called}: ${note}: write ${written} into it for the other reading`);
+    files.say(`${called}: ${note}. To use the other interpretation, add ${written} to the file.`);
   return input;
 }
 
@@ -103,20 +103,17 @@ async function readGrowthFile(file: string | undefined, files: Files): Promise<G
   const growth = await reading(`--growth ${file}`, () => parseGrowthFile(files.read(file)));
   if (Object.keys(growth.defaults).length)
     files.say(
-      `--growth ${file}: using this file's original defaults; set "version": ${VERSION} in it for the current ones`
+      `--growth ${file}: using the defaults of an earlier version. To use the current defaults, set "version": ${VERSION} in the file.`
     );
   return growth;
 }
 
 /** The fields that flags set, also by the files that they name. Milestones count unless something names another mode. */
-async function typedInput(
-  {input, lists = {}, step}: Command,
-  saved: ScenarioInput,
-  files: Files
-): Promise<ScenarioInput> {
+async function typedInput(command: Command, saved: ScenarioInput, files: Files): Promise<ScenarioInput> {
+  const {input, lists = {}, step} = command;
   const typed = {...input, ...(typeof step === "number" && {purchaseMonths: step})};
   for (const [key, file] of Object.entries(lists) as [ListKey, string][]) {
-    const [called, {openList}] = [`--${flagOf(key)} ${file}`, await import("../lists/lists.js")];
+    const [called, {openList}] = [`${flagName(key, command)} ${file}`, await import("../lists/lists.js")];
     const read = await reading(called, () => openList(key, (form) => files.table(file, form), files.operations));
     for (const note of read.notes) files.say(`${called}: ${note}`);
     Object.assign(typed, read.input);
@@ -129,28 +126,31 @@ async function typedInput(
 async function openBook(id: PriceBookId, command: Command, files: Files): Promise<PriceBook> {
   const {book: file, input, confirmPrices: confirmed = []} = command;
   const shipped = await files.book(id);
-  const book = file === undefined ? shipped : await reading(`--book ${file}`, () => ownBook(file, shipped, files));
+  const flag = flagName("book", command);
+  const book =
+    file === undefined ? shipped : await reading(`${flag} ${file}`, () => ownBook(flag, file, shipped, files));
   if (confirmed.includes("all") || (book === shipped && !input.prices)) return book;
   const doubts = [...priceDoubts(book, input.prices ?? {}, shipped)].flatMap(([price, doubt]) =>
-    confirmed.includes(price) ? [] : `${doubt}; if that is right, add --confirm-prices ${price}`
+    confirmed.includes(price) ? [] : `${doubt}. If the price is correct, add --confirm-prices ${price}`
   );
   for (const doubt of firstTen(doubts)) files.say(doubt);
   return book;
 }
 
-async function ownBook(file: string, shipped: PriceBook, files: Files): Promise<PriceBook> {
+async function ownBook(flag: string, file: string, shipped: PriceBook, files: Files): Promise<PriceBook> {
   const {table, say} = files;
   const {text, notes} = await table(file, priceBookForm);
   const quote = (await import("../lists/quote.js")).readQuote(text, shipped, files.operations);
-  const flag = quote && formatAmounts(quote.prices);
+  const prices = quote && formatAmounts(quote.prices);
   if (quote)
     throw new Error(
-      quote.lines.join("\n") + (flag && ` --prices ${flag}; if that is right, give it in place of --book`)
+      quote.lines.join("\n") +
+        (prices && ` --prices ${prices}. If these prices are correct, use that flag instead of ${flag}.`)
     );
   const {book, unread} = openPriceBook(text, shipped, {name: file});
   const columns = formatList(unread.map((column) => JSON.stringify(column)));
-  for (const note of notes) say(`--book ${file}: ${note}`);
-  if (columns) say(`--book ${file}: a price book has no column ${columns}, left out`);
+  for (const note of notes) say(`${flag} ${file}: ${note}`);
+  if (columns) say(`${flag} ${file}: ignored unknown ${unread.length === 1 ? "column" : "columns"} ${columns}`);
   return book;
 }
 

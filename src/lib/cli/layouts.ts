@@ -4,10 +4,20 @@ import {adviceFor} from "../layout/advice.js";
 import {costDifferences, layoutWords, spreadWords} from "../layout/compare.js";
 import {faultOf, layoutsOf} from "../layout/layouts.js";
 import {upgradeOrder} from "../rollout/upgrade-order.js";
-import {type FieldKey, flagOf, type ScenarioInput} from "../scenario/fields.js";
+import type {FieldKey, ScenarioInput} from "../scenario/fields.js";
+import {formatFlag} from "../scenario/flag-names.js";
 import {fieldText} from "../scenario/link.js";
-import {formatCents, formatList, formatNumber, paragraphs, textTable} from "../text/format.js";
+import {formatCents, formatCount, formatList, formatNumber, paragraphs, upperFirst} from "../text/format.js";
+import {bulletList, formatTable, keepTogether, section, wrap} from "../text/terminal.js";
 import {json} from "./files.js";
+
+const layoutNames = {
+  single: "Single",
+  sharded: "Sharded",
+  multi: "Centralized",
+  regional: "Regional",
+  hierarchical: "Hierarchical"
+} as const;
 
 /** What the page Layouts says: the advice with its reasons, the order of upgrades, and every layout with its cost. */
 export function layoutsOutput(input: ScenarioInput, catalog: Catalog, format: string | undefined): string {
@@ -26,36 +36,54 @@ export function layoutsOutput(input: ScenarioInput, catalog: Catalog, format: st
     }
   }));
   if (format === "json") return json({schema: "headroom.layouts/1", advice, upgrades, layouts, costs});
+
   const questions = advice.questions.map(({question, reason, answers}) => {
-    const lines = answers.map(({answer, instead}) =>
-      instead ? `  Or "${answer}" (${flagsOf(instead.changes)}). ${instead.outcome}.` : []
-    );
     const given = answers.flatMap(({answer, instead}) => (instead ? [] : answer));
-    return [`${question} ${given.join("; ")}.`, `  ${reason}`, ...lines.flat()].join("\n");
+    const alternatives = answers.flatMap(({answer, instead}) =>
+      instead ? wrap(`Alternative: ${answer} (${flagsOf(instead.changes)}). ${instead.outcome}.`, "  - ") : []
+    );
+    return [wrap(`${question} ${given.join("; ")}.`), wrap(reason, "  "), ...alternatives].join("\n");
   });
-  const row = (name: string, cell: (layout: (typeof layouts)[number]) => string) => [name, ...layouts.map(cell)];
-  const sites = advice.sites.map(
-    ({name, pull, reach}) => `${name}\n  No management cluster: ${pull}\n  Reached from one: ${reach}`
+  const sites = advice.sites.map(({name, pull, reach}) =>
+    section(name, bulletList([`Without a management cluster: ${pull}`, `With a management cluster: ${reach}`]))
   );
-  const order = upgrades.map((one) => [one.who, formatList(one.managementClusters), `${one.from}`, `${one.days}`]);
-  const faults = layouts.filter(({fault, hypothetical}) => fault || hypothetical);
+
+  const upgradeRows = upgrades.map(({who, managementClusters, from, days}) => [
+    upperFirst(who),
+    formatList(managementClusters),
+    String(from),
+    formatCount(days, "days")
+  ]);
+
+  const row = (name: string, cell: (layout: (typeof layouts)[number]) => string) => [name, ...layouts.map(cell)];
+  const comparison = formatTable(
+    row("METRIC", ({id, isCurrent}) => `${isCurrent ? "(this plan)\n" : ""}${layoutNames[id].toUpperCase()}`),
+    [
+      row("Management clusters", ({managementClusters}) => formatNumber(managementClusters)),
+      "Blast radius (workload control planes lost):",
+      row("Management cluster failure", ({apiServersLost}) => formatNumber(apiServersLost.managementCluster)),
+      row("Region failure", ({apiServersLost}) => formatNumber(apiServersLost.region)),
+      "Amortized monthly:",
+      ...costs.map(({name, cells}) => [name, ...cells.map(({usd}) => `$${formatCents(usd)}`)]),
+      row("Total", ({usdPerMonth}) => `$${formatCents(usdPerMonth)}`)
+    ]
+  );
+  const notes = [
+    ...(current ? [spreadWords(current, catalog)] : []),
+    ...layouts
+      .filter(({fault, hypothetical}) => fault || hypothetical)
+      .map(({id, fault}) => `${layoutNames[id]}: ${fault || "assumes a second region."}`)
+  ];
+
   const text = paragraphs(
-    advice.sentence,
+    wrap(advice.sentence),
     ...sites,
     ...questions,
-    advice.rule,
-    advice.fleetController,
-    textTable([["upgraded", "management clusters", "from day", "days"], ...order]),
-    textTable([
-      row("layout", ({id, isCurrent}) => (isCurrent ? `${id} (this plan)` : id)),
-      row("management clusters", ({managementClusters}) => formatNumber(managementClusters)),
-      row("API servers lost with one", ({apiServersLost}) => formatNumber(apiServersLost.managementCluster)),
-      row("API servers lost with a region", ({apiServersLost}) => formatNumber(apiServersLost.region)),
-      ...costs.map(({name, cells}) => [name, ...cells.map(({usd}) => formatCents(usd))]),
-      row("USD a month, spread", ({usdPerMonth}) => formatCents(usdPerMonth))
-    ]),
-    current && spreadWords(current, catalog),
-    faults.map(({id, fault}) => `${id}: ${fault || "assumes a second region."}`).join("\n")
+    advice.rule && wrap(advice.rule),
+    advice.fleetController && wrap(advice.fleetController),
+    section("Upgrade order", formatTable(["STAGE", "MANAGEMENT CLUSTERS", "START DAY", "DURATION"], upgradeRows)),
+    section("Layout comparison", comparison),
+    section("Notes", bulletList(notes.filter(Boolean)))
   );
   return `${text}\n`;
 }
@@ -63,6 +91,6 @@ export function layoutsOutput(input: ScenarioInput, catalog: Catalog, format: st
 function flagsOf({layout: _, managementClusters: __, ...changes}: ScenarioInput): string {
   const quoted = (text: string) => (/^[\w%:,.@/=+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
   return (Object.keys(changes) as FieldKey[])
-    .map((key) => `--${flagOf(key)} ${quoted(fieldText(key, changes))}`)
+    .map((key) => keepTogether(formatFlag(key, quoted(fieldText(key, changes)))))
     .join(" ");
 }

@@ -21,16 +21,16 @@ export async function fetchPrices(
   const known = shipped.regions.map(({region}) => region);
   const unknown = regions.find((region) => !known.includes(region));
   if (unknown !== undefined)
-    refuse(`--region must be among ${known.join(", ")}, which have prices of disks too`, unknown);
+    refuse(`--region must be a region with built-in disk prices (${known.join(", ")})`, unknown);
   const list = await priceList(cloud);
   const headers = keyFile === undefined ? {} : {"x-goog-api-key": read(keyFile).trim()};
   const rows: PriceRow[] = [];
   for (const region of regions) {
-    say(`reading ${list.name} for ${region}`);
+    say(`downloading ${list.name} for ${region}`);
     const request = {region, shapes: shipped.shapes, address: from ?? list.address, today, download: {headers, say}};
     const changed = updated(shipped, region, await list.read(request), list.name);
     if (!changed.rows.length)
-      throw new Error(`--region ${region}: ${list.name} has no price for any machine of the book`);
+      throw new Error(`--region ${region}: ${list.name} has no prices for the instance types in the price book`);
     for (const sentence of changed.notes) say(`${region}: ${sentence}`);
     rows.push(...changed.rows);
   }
@@ -38,7 +38,9 @@ export async function fetchPrices(
   const notes = () =>
     out === undefined
       ? []
-      : [`wrote ${formatCount(rows.length, "prices")}: use them with --book ${out}, or open the file on the cost page`];
+      : [
+          `wrote ${formatCount(rows.length, "prices")}. Use them with --price-file ${out}, or open the file on the Cost page.`
+        ];
   return {stream: {lines: [text], notes, to: command}};
 }
 
@@ -65,10 +67,10 @@ function updated({instances}: PriceBook, region: string, listed: readonly Listed
     .slice(0, MOST_NAMED)
     .map(({name, by}) => `${name} ${by < 0 ? "−" : "+"}${formatPercent(Math.abs(by))}`);
   const changed = changes.length
-    ? `${changes.length} differ from the book, most of all ${formatList(largest)}`
-    : "all the same as in the book";
+    ? `${changes.length} changed from the built-in price book (largest: ${formatList(largest)})`
+    : "unchanged from the built-in price book";
   const missing = pairs.flatMap(({name, price}) => (price ? [] : name));
   const more = missing.length > MOST_NAMED ? ` and ${missing.length - MOST_NAMED} more` : "";
-  const kept = `the list has no price for ${missing.slice(0, MOST_NAMED).join(", ")}${more}; the book's prices are kept`;
+  const kept = `no list price for ${missing.slice(0, MOST_NAMED).join(", ")}${more}. The built-in prices still apply.`;
   return {rows, notes: [`${formatCount(rows.length, "prices")}, ${changed}`, ...(missing.length ? [kept] : [])]};
 }

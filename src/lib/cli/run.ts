@@ -1,17 +1,16 @@
 import type {Catalog} from "../catalog/tables.js";
 import {type Compared, compareAll} from "../compare/compare.js";
-import {ownHostsOf, ownHostsWords} from "../cost/own-hosts.js";
-import {changeMarkdown, compareCsv, compareText} from "../export/compare.js";
-import {aheadText} from "../export/growth.js";
+import {changeMarkdown, compareCsv} from "../export/compare.js";
+import {compareReport} from "../export/compare-text.js";
 import {orderCsv} from "../export/order.js";
 import {billCsv, planFileText} from "../export/plan.js";
-import {parametersCsv, riskCsv, riskText, tornadoCsv} from "../export/risk.js";
+import {parametersCsv, riskCsv, tornadoCsv} from "../export/risk.js";
+import {riskReport} from "../export/risk-text.js";
 import {explanationJson, explanationText, planText} from "../export/terminal.js";
 import {growthOf} from "../growth/growth.js";
 import {aheadOf} from "../growth/outlook.js";
 import {explainOption} from "../layout/compare.js";
 import {type Plan, plan} from "../plan/plan.js";
-import {optionalTiers} from "../plan/tiers.js";
 import {budgeted} from "../risk/budget.js";
 import {parametersOf} from "../risk/parameters.js";
 import {outcomesOf} from "../risk/questions.js";
@@ -62,20 +61,19 @@ async function planCommand(call: Call): Promise<Answer> {
 }
 
 function planOutput(planned: Plan, input: ScenarioInput, catalog: Catalog, {command, files, today}: Call): string {
-  const {format, neededBy} = command;
+  const {format, neededBy, details} = command;
   if (format === "json") return planFileText(planned, catalog, costInterval(planned, catalog), today);
   if (format === "csv") return billCsv(planned, catalog, formatLink(input, catalog), costInterval(planned, catalog));
   const years = budgeted(input, catalog, today);
   if (format === "order") return orderCsv(planned, catalog, files.operations.orders, years, neededBy);
-  const hosts = ownHostsOf(planned, catalog);
-  const text = planText(planned, catalog, years, optionalTiers(planned, catalog));
-  return `${[text, hosts && ownHostsWords(hosts, catalog), aheadText(years)].filter(Boolean).join("\n\n")}\n`;
+  return `${planText(planned, catalog, years, {details})}\n`;
 }
 
 async function explain(call: Call): Promise<Answer> {
   const {input, catalog} = await pricedScenario(call);
   const explanation = explainOption(plan(input, catalog), catalog, call.command.words[0] ?? "");
-  return {output: `${(call.command.format === "json" ? explanationJson : explanationText)(explanation)}\n`};
+  const text = call.command.format === "json" ? explanationJson(explanation) : explanationText(explanation, catalog);
+  return {output: `${text}\n`};
 }
 
 async function compare(call: Call): Promise<Answer> {
@@ -91,7 +89,7 @@ async function compare(call: Call): Promise<Answer> {
     plans.push({name: saved.name || file, plan: planned, catalog: priced, money, ...(ahead && {ahead})});
   }
   const over = failedChecks(plans.slice(-1), catalog, call);
-  if (command.format === "table") return {output: `${compareText(plans)}\n`, over};
+  if (command.format === "table") return {output: `${compareReport(plans)}\n`, over};
   if (command.format === "markdown") return {output: changeMarkdown(plans, catalog) + failureMarkdown(over), over};
   if (command.format === "csv") return {output: `${compareCsv(plans, catalog).trimEnd()}\n`, over};
   const scenarios = plans.map(({name, plan}) => ({name, scenario: plan.scenario, cost: plan.cost?.month}));
@@ -106,11 +104,11 @@ async function risk(call: Call): Promise<Answer> {
   const {plan: planned, parameters, limits, seed, draws, dataVersion} = drawn.risk;
   const words = outcomesOf(drawn.risk).find((known) => known.outcome === outcome);
   if (!words)
-    throw new Error(`--outcome must name a limit of the plan, such as limit/${limits[0]?.id}, got "${outcome}"`);
+    throw new Error(`--outcome must be one of this plan's limits, such as limit/${limits[0]?.id}, got "${outcome}"`);
   const answer = outcomeAnswer(outcome, drawn, endsOf(input, catalog, parameters));
   const {bars: tornado, correlations} = answer;
   if (format === "json") return {output: json({...drawn.risk, outcome, tornado, correlations})};
-  if (format === "table") return {output: `${riskText(drawn.risk, answer, catalog)}\n`};
+  if (format === "table") return {output: `${riskReport(drawn.risk, answer, words, catalog)}\n`};
   const permalink = formatLink(input, catalog);
   const origin = {seed, draws, scenario: planned.scenario.name, permalink, data_version: dataVersion};
   if (rows === "results") return {output: riskCsv(drawn.risk, origin)};

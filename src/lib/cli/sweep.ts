@@ -26,8 +26,11 @@ export async function sweep(call: Call): Promise<Answer> {
   const notes = () => [
     ...axes
       .filter(({points, asked}) => points.length < asked)
-      .map(({flag, text, points, asked}) => `--${flag} ${text} has ${points.length} different values of ${asked}`),
-    ...(errors() ? [`${formatCount(errors(), "rows")} without a plan: see the column error`] : [])
+      .map(
+        ({flag, text, points, asked}) =>
+          `--${flag} ${text} has only ${formatCount(points.length, "distinct values")} out of the ${asked} requested`
+      ),
+    ...(errors() ? [`${formatCount(errors(), "rows")} could not be planned. See the "error" column.`] : [])
   ];
   return {stream: {lines, notes, failed: () => rows() > 0 && errors() === rows(), to: command}};
 }
@@ -49,26 +52,29 @@ const MOST_COMPLETIONS = 100_000;
 const SUBDOMAIN = /^(?=.{1,253}$)[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 
 function jobOf({axes, job = "", parallelism = job, image, claim = "headroom-sweep"}: Command) {
-  const count = (flag: string, text: string, noun: string, max: number) => {
-    const takes = `must be a whole number of ${noun} from 1 to ${max}`;
+  const count = (flag: string, text: string, bound: string, max: number) => {
+    const takes = `must be a whole number from 1 to ${max} (${bound})`;
     return naming(flag, () => accepted(readNumber(text, {whole: true, min: 1, max, written: "program", takes})));
   };
-  const shards = count("--job", job, "parts, not more than scenarios,", Math.min(MOST_COMPLETIONS, gridSize({axes})));
-  const pods = count("--parallelism", parallelism, "pods, not more than parts,", shards);
+  const shards = count("--job", job, "at most one shard per scenario", Math.min(MOST_COMPLETIONS, gridSize({axes})));
+  const pods = count("--parallelism", parallelism, "at most one pod per shard", shards);
   if (!image || /\s/.test(image))
-    throw new Error(`--image must name a container image with Headroom in it, got ${JSON.stringify(image) ?? "none"}`);
+    throw new Error(
+      `--image must be a container image that contains Headroom, such as registry.example.com/headroom:0.2.0, got ${JSON.stringify(image) ?? "none"}`
+    );
   if (SUBDOMAIN.test(claim)) return {shards, parallelism: pods, image, claim};
-  return refuse("--claim must be a name of at most 253 lower-case letters, digits, - and .", claim);
+  return refuse("--claim must be a Kubernetes name of up to 253 lowercase letters, digits, hyphens and dots", claim);
 }
 
 type JobInput = ReturnType<typeof jobOf> & {readonly grid: Grid; readonly format: SweepFormat};
 
 /** The shell sorts the names of the parts, which have leading zeros. */
 function jobText(job: JobInput, tables: ConfigTables): string {
-  return `# Each pod writes one part to the volume claim ${job.claim}, which has to be there and to hold no
-# parts of another sweep. Once all are complete, this makes of them what one run gives, in the folder of the volume:
+  return `# Each pod writes one shard to the PersistentVolumeClaim ${job.claim}.
+# The claim must already exist and must not contain shards from another sweep.
+# When the Job completes, combine the shards by running this command in the volume's directory:
 #   cat part-*.${job.format} > sweep.${job.format}
-# backoffLimitPerIndex needs Kubernetes v1.29 or newer.
+# backoffLimitPerIndex requires Kubernetes v1.29 or later.
 ${toYaml(sweepJob(job, tables))}`;
 }
 

@@ -5,6 +5,7 @@ import {review} from "../operations/review.js";
 import {plan} from "../plan/plan.js";
 import {escapeMarkdown, paragraphs} from "../text/format.js";
 import {naming} from "../text/parse.js";
+import {wrap} from "../text/terminal.js";
 import {describeAssumptions} from "../verify/assumptions.js";
 import {fleetOf, withSnapshotPools} from "../verify/cluster.js";
 import {fioCommand, readFio} from "../verify/fio.js";
@@ -12,6 +13,7 @@ import {resultsOf} from "../verify/measurements.js";
 import {MOST_LIST_BYTES, readObjectLists} from "../verify/objects.js";
 import {promqlScript, readPrometheus} from "../verify/prometheus.js";
 import {asInputs, failures, isUnchecked, verdict} from "../verify/verdict.js";
+import {flagName} from "./arguments.js";
 import {exitCode, failedChecks, failureMarkdown} from "./exit-codes.js";
 import {type Answer, json} from "./files.js";
 import {type Call, readScenario, scenarioOf} from "./inputs.js";
@@ -38,7 +40,9 @@ export async function verify(call: Call): Promise<Answer> {
   const results = resultsOf(found, planned, {...tables, catalog, managementCluster});
   const {values, ...measured} = results.measured ?? {values: undefined, limits: []};
   const saved =
-    command.madeBy === undefined ? undefined : await readScenario(command.madeBy, `--made-by ${command.madeBy}`, call);
+    command.madeBy === undefined
+      ? undefined
+      : await readScenario(command.madeBy, `${flagName("madeBy", command)} ${command.madeBy}`, call);
   const madeBy = saved && plan(saved, await call.withPrices(saved));
   const {limits} = measured;
   const isDetected = found.own !== undefined || (answers !== undefined && !isGiven && fleet.clusters !== undefined);
@@ -54,10 +58,14 @@ export async function verify(call: Call): Promise<Answer> {
   const parts =
     format === "markdown"
       ? ["### Headroom", ...assumptions.map(escapeMarkdown), cluster && reviewText(cluster, format)]
-      : [...assumptions, cluster && reviewText(cluster, "text"), verifyText(planned, results, tables)];
+      : [
+          ...assumptions.map((sentence) => wrap(sentence)),
+          cluster && reviewText(cluster, "text"),
+          verifyText(planned, results, tables)
+        ];
   const output = format === "json" ? json(asJson()) : `${paragraphs(...parts)}\n`;
   if (isUnchecked(results)) return {output, over: "nothing was checked", exitCode: exitCode("nothingChecked")};
-  if (!failOn) return {output, over: missed.length ? `missed: ${missed.join("; ")}` : ""};
+  if (!failOn) return {output, over: missed.length ? `targets missed: ${missed.join("; ")}` : ""};
   const modelled = planned.limits.filter(({id}) => limits.every((limit) => limit.id !== id));
   const over = failedChecks([{plan: {...planned, limits: [...limits, ...modelled]}}], catalog, call);
   return {output: format === "markdown" ? output + failureMarkdown(over) : output, over};

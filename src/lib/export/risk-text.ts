@@ -1,0 +1,85 @@
+/** Formats the report of `headroom risk --format table`. */
+
+import type {Catalog} from "../catalog/tables.js";
+import {say} from "../model/say.js";
+import {type OutcomeWords, resultWords, unitBeside} from "../risk/questions.js";
+import type {Risk} from "../risk/risk.js";
+import {type OutcomeAnswer, outcomeOf} from "../risk/sensitivity.js";
+import type {Chance, Summary} from "../risk/summary.js";
+import {formatNumber, formatPercent, formatUsd, lowerFirst, paragraphs, tierName, upperFirst} from "../text/format.js";
+import {formatTable, section, wrap} from "../text/terminal.js";
+import {formatProbability} from "./terminal-parts.js";
+
+const MAX_PARAMETERS = 12;
+const PERCENTILE_HEADINGS = ["PLAN", "P10", "P50", "P90"];
+
+type FormatValue = (value: number) => string;
+
+/** @param analyzed The result that the sensitivity analysis is about. */
+export function riskReport(risk: Risk, answer: OutcomeAnswer, analyzed: OutcomeWords, catalog: Catalog): string {
+  const {draws, seed, parameters, tiers, managementClusters} = risk;
+  return paragraphs(
+    wrap(say(catalog, "drawn", {draws, seed: String(seed), figures: parameters.length})),
+    section(
+      "Results",
+      resultsTable(risk),
+      wrap(`Scale tier: ${listChances(tiers, (tier) => upperFirst(tierName(tier)))}`),
+      wrap(`Management clusters: ${listChances(managementClusters, formatNumber)}`)
+    ),
+    section("Limit utilization", limitsTable(risk)),
+    section(`Sensitivity analysis for ${lowerFirst(resultName(analyzed))}`, sensitivityTable(answer))
+  );
+}
+
+function resultName(words: OutcomeWords): string {
+  if (words.outcome === "month") return "Amortized monthly cost";
+  const unit = words.outcome.startsWith("limit/") ? "utilization" : unitBeside(words);
+  return unit ? `${words.name} (${unit})` : words.name;
+}
+
+function formatterOf(outcome: string): FormatValue {
+  if (outcome === "month") return formatUsd;
+  return outcome.startsWith("limit/") ? formatPercent : formatNumber;
+}
+
+function percentileCells(planned: number, {p10, p50, p90}: Summary, format: FormatValue): string[] {
+  return [planned, p10, p50, p90].map((value) => (Number.isNaN(value) ? "–" : format(value)));
+}
+
+function resultsTable({plan, results}: Risk): string {
+  const rows = resultWords.flatMap((words) => {
+    const {outcome} = words;
+    const summary = outcome === "managementClusters" ? undefined : results[outcome];
+    if (!summary) return [];
+    const format: FormatValue = (value) => formatterOf(outcome)(Math.round(value));
+    return [[resultName(words), ...percentileCells(outcomeOf(outcome, plan), summary, format)]];
+  });
+  return formatTable(["RESULT", ...PERCENTILE_HEADINGS], rows);
+}
+
+function listChances<Value>(chances: readonly Chance<Value>[], name: (value: Value) => string): string {
+  return chances.map(({value, chance}) => `${name(value)} (${formatProbability(chance)} of simulations)`).join(", ");
+}
+
+function limitsTable({limits}: Risk): string {
+  const rows = limits.map(({label, plan, utilisation, over, binding}) => [
+    label,
+    ...percentileCells(plan, utilisation, formatPercent),
+    formatProbability(over),
+    formatProbability(binding)
+  ]);
+  return formatTable(["LIMIT", ...PERCENTILE_HEADINGS, "CHANCE OF\nEXCEEDING", "CHANCE OF\nBEING CLOSEST"], rows);
+}
+
+function sensitivityTable({outcome, bars, correlations}: OutcomeAnswer): string {
+  const ranks = new Map(correlations.map(({parameter, rank}) => [parameter, rank]));
+  const rows = bars
+    .slice(0, MAX_PARAMETERS)
+    .map(({parameter, label, from, to, atFrom, atTo}) => [
+      `${label} (${parameter})`,
+      ...[from, to].map((value) => formatNumber(value)),
+      ...[atFrom, atTo].map(formatterOf(outcome)),
+      (ranks.get(parameter) ?? 0).toFixed(2)
+    ]);
+  return formatTable(["PARAMETER", "LOW", "HIGH", "RESULT\nAT LOW", "RESULT\nAT HIGH", "RANK\nCORRELATION"], rows);
+}

@@ -1,0 +1,74 @@
+/**
+ * Defines the standard names of flags and flag values whose released names are British or misleading. Help and output
+ * show the standard names. The released names keep working, and files and links still use them.
+ */
+
+import {flagOf, type ScenarioInput} from "./fields.js";
+
+/** Standard flag names, by released name. */
+const standardFlags: ReadonlyMap<string, string> = new Map([
+  ["book", "price-file"],
+  ["centralise-metrics", "centralize-metrics"],
+  ["free", "available-capacity"],
+  ["licences", "licenses"],
+  ["made-by", "baseline"],
+  ["own-hosts", "existing-hosts"],
+  ["own-nodes", "existing-nodes"],
+  ["own-tenant", "custom-operator"],
+  ["prism-concurrency", "provisioning-concurrency"],
+  ["prism-create-seconds", "provisioning-seconds"],
+  ["tenants", "extra-objects"]
+]);
+
+/** Standard words, by released word. */
+type Words = Readonly<Record<string, string>>;
+
+const nodeWords: Words = {own: "dedicated"};
+const priceWords: Words = {amortisation: "amortization", licence: "license", utilisation: "utilization"};
+
+/** The words that have a standard form in the value of a flag, by released flag name. */
+const standardWords: ReadonlyMap<string, Words> = new Map([
+  ["etcd-nodes", nodeWords],
+  ["observability-nodes", nodeWords],
+  ["controller-nodes", nodeWords],
+  ["fail-on", {advice: "soft"}],
+  ["own-costs", {licences: "licenses"}],
+  ["prices", priceWords],
+  ["confirm-prices", priceWords],
+  ["uncertain", priceWords]
+]);
+
+/** Returns the standard name of a flag, without hyphens in front, for its released name. */
+export function standardFlag(flag: string): string {
+  return standardFlags.get(flag) ?? flag;
+}
+
+/** Returns the released name of a flag for either of its names. */
+export function releasedFlag(flag: string): string {
+  return [...standardFlags].find(([, standard]) => standard === flag)?.[0] ?? flag;
+}
+
+/** Rewrites the value of a flag with standard words, such as `dedicated` for `own`. */
+export function standardValue(flag: string, value: string): string {
+  return replaceWords(value, Object.entries(standardWords.get(flag) ?? {}));
+}
+
+/** Rewrites the value of a flag with the released words that the parsers expect. */
+export function releasedValue(flag: string, value: string): string {
+  const pairs = Object.entries(standardWords.get(flag) ?? {});
+  return replaceWords(
+    value,
+    pairs.map(([released, standard]) => [standard, released])
+  );
+}
+
+/** Formats a scenario field as the user would type it: `--etcd-nodes dedicated`. */
+export function formatFlag(key: keyof ScenarioInput, value: string): string {
+  const flag = flagOf(key);
+  return `--${standardFlag(flag)} ${standardValue(flag, value)}`;
+}
+
+function replaceWords(text: string, pairs: readonly (readonly [from: string, to: string])[]): string {
+  const replacements = new Map(pairs);
+  return text.replace(/[a-z]+/gi, (word) => replacements.get(word.toLowerCase()) ?? word);
+}

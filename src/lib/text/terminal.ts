@@ -1,0 +1,160 @@
+/** Lays out prose and tables for a terminal that is 100 columns wide. */
+
+import {max, maxIndex, sum} from "d3-array";
+
+export const TERMINAL_WIDTH = 100;
+
+const NO_BREAK_SPACE = "\u00a0";
+const COLUMN_GAP = "  ";
+
+/** The width below which wrapped text in a table column becomes hard to read. */
+const READABLE_WIDTH = 24;
+
+/** A line can break at any space except the one between a number and its unit. */
+const WORD_BREAK = /\n|(?<!\d) | (?!(?:[GMT]i?B|vCPU|ms)\b)/;
+
+/** East Asian characters and emoji, which occupy two columns. */
+const WIDE =
+  /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60\u{1f300}-\u{1faff}\u{20000}-\u{3fffd}]/gu;
+
+/** A number with an optional sign and unit, or a dash for a missing number. */
+const NUMBER = /^(?:[+−-]?\$?\d[\d,.]*(?:%| [A-Za-z/]+)?|–)$/;
+
+/** Returns the number of terminal columns that a line occupies. */
+export function displayWidth(line: string): number {
+  return [...line.replace(WIDE, "  ")].length;
+}
+
+/** Marks a phrase, such as a flag and its value, so that wrapping keeps it on one line. */
+export function keepTogether(phrase: string): string {
+  return phrase.replaceAll(" ", NO_BREAK_SPACE);
+}
+
+/**
+ * Wraps text to the terminal width. Existing line breaks are kept.
+ *
+ * @param prefix The start of the first line, such as a bullet.
+ * @param indent The start of the other lines. The default aligns them with the text of the first line.
+ */
+export function wrap(text: string, prefix = "", indent = " ".repeat(prefix.length)): string {
+  const lines = breakLines(text, TERMINAL_WIDTH - prefix.length, TERMINAL_WIDTH - indent.length);
+  return lines.map((line, index) => `${index ? indent : prefix}${line}`.trimEnd()).join("\n");
+}
+
+export function bulletList(items: readonly string[]): string {
+  return items.map((item) => wrap(item, "- ")).join("\n");
+}
+
+/** Returns a title followed by the parts that are not empty, or "" if all parts are empty. */
+export function section(title: string, ...parts: readonly (string | false | undefined)[]): string {
+  const lines = parts.filter(Boolean);
+  return lines.length ? [wrap(`${title}:`), ...lines].join("\n") : "";
+}
+
+/** The cells of a table row, or a subheading that spans all columns. */
+export type TableRow = readonly string[] | string;
+
+/**
+ * Formats a table that fits the terminal, wrapping cells if necessary. Numeric columns are right-aligned, and columns
+ * without any values are omitted. Returns "" if there are no rows.
+ */
+export function formatTable(headings: readonly string[], rows: readonly TableRow[]): string {
+  const body = rows.filter((row) => typeof row !== "string");
+  const columns = headings
+    .map((heading, index) => ({heading, index, cells: body.flatMap((row) => row[index] || [])}))
+    .filter(({cells}) => cells.length > 0)
+    .map((column) => ({...column, isNumeric: column.cells.every((cell) => NUMBER.test(cell))}));
+  if (!columns.length) return "";
+
+  const widths = fitColumns(columns);
+
+  const formatRow = (row: readonly string[], isHeader = false): string => {
+    const cells = columns.map(({index, isNumeric}, position) => {
+      const width = widths[position] ?? 0;
+      return {lines: breakLines(row[index] ?? "", width), width, isNumeric};
+    });
+    const height = max(cells, ({lines}) => lines.length) ?? 1;
+    const formatLine = (_: unknown, line: number) =>
+      cells
+        .map(({lines, width, isNumeric}) => {
+          // Headings are aligned with the bottom of the header, next to their values.
+          const text = lines[isHeader ? line - height + lines.length : line] ?? "";
+          const padding = " ".repeat(Math.max(0, width - displayWidth(text)));
+          return isNumeric ? padding + text : text + padding;
+        })
+        .join(COLUMN_GAP)
+        .trimEnd();
+    return Array.from({length: height}, formatLine).join("\n");
+  };
+
+  const lines = rows.map((row, index) => (typeof row === "string" ? (index ? "\n" : "") + wrap(row) : formatRow(row)));
+  return [formatRow(headings, true), ...lines].join("\n");
+}
+
+interface Column {
+  readonly heading: string;
+  readonly cells: readonly string[];
+  readonly isNumeric: boolean;
+}
+
+/**
+ * Returns column widths that fit the terminal. Each step narrows the widest columns first: it wraps long text, then
+ * headings, then the remaining text, and splits words only as a last resort.
+ */
+function fitColumns(columns: readonly Column[]): number[] {
+  const longestLine = (texts: readonly string[]) => longestPart(texts, /\n/);
+  const longestWord = (texts: readonly string[]) => longestPart(texts, WORD_BREAK);
+  const narrowest = ({heading, cells, isNumeric}: Column) =>
+    Math.max(longestWord([heading]), isNumeric ? longestLine(cells) : longestWord(cells));
+  const wrapHeading = (column: Column) =>
+    Math.max(narrowest(column), Math.min(READABLE_WIDTH, longestLine(column.cells)));
+  const wrapLongText = (column: Column) => Math.max(wrapHeading(column), longestLine([column.heading]));
+  const splitWords = () => 2;
+
+  const widths = columns.map(({heading, cells}) => longestLine([heading, ...cells]));
+  const available = TERMINAL_WIDTH - COLUMN_GAP.length * (columns.length - 1);
+
+  for (const minimumOf of [wrapLongText, wrapHeading, narrowest, splitWords]) {
+    const minimums = columns.map(minimumOf);
+    while (sum(widths) > available) {
+      const widest = maxIndex(widths, (width, index) => (width > (minimums[index] ?? 0) ? width : undefined));
+      if (widest < 0) break;
+      widths[widest] = (widths[widest] ?? 0) - 1;
+    }
+  }
+  return widths;
+}
+
+function longestPart(texts: readonly string[], separator: RegExp): number {
+  const parts = texts.flatMap((text) => text.split(separator));
+  return max(parts, displayWidth) ?? 0;
+}
+
+/** Breaks text into lines at spaces. A word that is longer than a line is split. */
+function breakLines(text: string, firstWidth: number, otherWidth = firstWidth): string[] {
+  const lines: string[] = [];
+  const fits = (line: string) => displayWidth(line) <= (lines.length ? otherWidth : firstWidth);
+
+  for (const paragraph of text.split("\n")) {
+    let line = "";
+    for (const word of paragraph.split(WORD_BREAK).filter(Boolean)) {
+      const extended = line ? `${line} ${word}` : word;
+      if (fits(extended)) {
+        line = extended;
+        continue;
+      }
+
+      if (line) lines.push(line);
+      line = "";
+      for (const character of word) {
+        if (line && !fits(line + character)) {
+          lines.push(line);
+          line = "";
+        }
+        line += character;
+      }
+    }
+    lines.push(line);
+  }
+  return lines.map((line) => line.replaceAll(NO_BREAK_SPACE, " "));
+}

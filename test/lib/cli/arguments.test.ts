@@ -1,0 +1,95 @@
+import {describe, expect, test} from "vitest";
+import {parseArguments} from "../../../src/lib/cli/arguments.js";
+import {commandLine} from "../../cli-files.js";
+
+const parse = (line: string, isTerminal = false) => parseArguments(line.split(" "), {isTerminal});
+
+describe("default format", () => {
+  test.each([
+    ["plan", "table", "json"],
+    ["grow", "table", "json"],
+    ["risk", "table", "json"],
+    ["layouts", "table", "table"],
+    ["explain totals.nodes.plan", "text", "text"],
+    ["sweep", "csv", "csv"],
+    ["sweep --out rows.csv --parquet", "csv", "csv"],
+    ["plan --format csv", "csv", "csv"],
+    ["plan --details", "table", "table"],
+    ["plan --needed-by 2027-06-01", "order", "order"],
+    ["grow --rows purchases", "csv", "csv"],
+    ["risk --rows tornado", "csv", "csv"]
+  ])("%s writes %s to a terminal and %s to a pipe", (line, atTerminal, piped) => {
+    expect([parse(line, true).format, parse(line).format]).toEqual([atTerminal, piped]);
+  });
+
+  test("a flag that implies a format rejects any other format", () => {
+    expect(() => parse("plan --details --format json")).toThrow("--details requires --format table");
+    expect(() => parse("grow --rows months --format table")).toThrow("--rows requires --format csv");
+    expect(() => parse("plan --details --needed-by 2027-06-01")).toThrow("--details requires --format table");
+  });
+});
+
+describe("flag aliases", () => {
+  const aliases = [
+    ["centralize-metrics", "centralise-metrics", "true"],
+    ["licenses", "licences", "fleetVcpu:72"],
+    ["price-file", "book", "prices.csv"],
+    ["available-capacity", "free", "vcpu:64,memoryGiB:256"],
+    ["existing-hosts", "own-hosts", "hosts.csv"],
+    ["existing-nodes", "own-nodes", "workers:4"],
+    ["custom-operator", "own-tenant", "crds:3"],
+    ["extra-objects", "tenants", "flux:5"],
+    ["provisioning-concurrency", "prism-concurrency", "20"],
+    ["provisioning-seconds", "prism-create-seconds", "60"]
+  ];
+
+  test.each(aliases)("--%s is the same as --%s", (standard, released, value) => {
+    const expected = {...parse(`plan --${standard} ${value}`), releasedNames: [released]};
+    expect(parse(`plan --${released} ${value}`)).toEqual(expected);
+  });
+
+  test.each(aliases)("--%s with --%s counts as the same flag twice", (standard, released, value) => {
+    expect(() => parse(`plan --${standard} ${value} --${released} ${value}`)).toThrow("is specified twice");
+  });
+
+  test("--baseline is the same as --made-by", () => {
+    expect(parse("verify --cluster a.txt --baseline fleet.json").madeBy).toBe("fleet.json");
+  });
+
+  test.each(["price-file", "book"])("an error names --%s as it was typed", async (flag) => {
+    await expect(commandLine(`plan --${flag} missing.csv`)).rejects.toThrow(`--${flag} missing.csv:`);
+  });
+});
+
+describe("value aliases", () => {
+  test.each([
+    ["plan --etcd-nodes dedicated", "plan --etcd-nodes own"],
+    ["plan --observability-nodes Dedicated", "plan --observability-nodes own"],
+    ["sweep --controller-nodes dedicated,shared", "sweep --controller-nodes own,shared"],
+    ["plan --fail-on soft,quota", "plan --fail-on advice,quota"],
+    ["plan --own-costs licenses:100", "plan --own-costs licences:100"],
+    ["plan --prices onprem/amortization-months:48", "plan --prices onprem/amortisation-months:48"]
+  ])("%s is the same as %s", (standard, released) => {
+    expect(parse(standard)).toEqual(parse(released));
+  });
+
+  test("the values of other flags are not rewritten", () => {
+    expect(parse("plan --name dedicated").input.name).toBe("dedicated");
+  });
+});
+
+describe("suggestions", () => {
+  test.each([
+    ["pln", '"plan"'],
+    ["help grwo", '"grow"'],
+    ["plan --clusers 3", "--clusters"],
+    ["plan --centralize", "--centralize-metrics"],
+    ["plan --licence 3", "--licenses"]
+  ])("%s suggests %s", (line, suggestion) => {
+    expect(() => parse(line)).toThrow(`Did you mean ${suggestion}?`);
+  });
+
+  test.each(["shrink", "plan --nodes 5", "plan --parque"])("%s suggests nothing", (line) => {
+    expect(() => parse(line)).toThrow(/^unknown (?!.*Did you mean)/);
+  });
+});

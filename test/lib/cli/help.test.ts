@@ -1,0 +1,62 @@
+import {describe, expect, test} from "vitest";
+import {parseArguments} from "../../../src/lib/cli/arguments.js";
+import {commands, flags} from "../../../src/lib/cli/flags.js";
+import {fieldKeys, flagOf} from "../../../src/lib/scenario/fields.js";
+import {standardFlag} from "../../../src/lib/scenario/flag-names.js";
+import {commandHelp} from "../../help.js";
+
+const longLines = (text: string) => text.split("\n").filter((line) => line.length > 100);
+const listedFlags = (text: string) => [...text.matchAll(/^ {2}--([a-z-]+)/gm)].map(([, flag]) => flag);
+
+/** Returns the arguments of each example, without shell redirections. */
+function examplesIn(text: string): string[][] {
+  const [, block = ""] = /^Examples?:\n((?:.+\n)+)/m.exec(text) ?? [];
+  return [...block.matchAll(/^ {2}headroom (.*?)(?: > \S+)?$/gm)].map(([, line = ""]) =>
+    line.replaceAll('"', "").split(" ")
+  );
+}
+
+describe("headroom --help", () => {
+  const text = commandHelp();
+
+  test("fits on one screen", () => {
+    expect(text.split("\n").length).toBeLessThanOrEqual(35);
+    expect(longLines(text)).toEqual([]);
+  });
+
+  test("lists every command and exit code", () => {
+    for (const name of [...commands, 0, 1, 2, 3, 4]) expect(text).toContain(`\n  ${name}  `);
+  });
+
+  test("has three valid examples", () => {
+    expect(examplesIn(text).map((args) => parseArguments(args).name)).toEqual(["plan", "grow", "config"]);
+  });
+});
+
+describe.each(commands)("headroom %s --help", (command) => {
+  const text = commandHelp(command);
+
+  test("can be requested in three ways", () => {
+    for (const line of [`${command} --help`, `help ${command}`, `${command} -h`])
+      expect(parseArguments(line.split(" "))).toMatchObject({name: "help", words: [command]});
+  });
+
+  test("has a usage line and valid examples", () => {
+    expect(text).toMatch(new RegExp(`^Usage:\\s+headroom ${command}`, "m"));
+    expect(examplesIn(text).map((args) => parseArguments(args).name)).toContain(command);
+  });
+
+  test("fits in 100 columns", () => {
+    expect(longLines(text)).toEqual([]);
+  });
+
+  test("lists each of its flags once, and no others", () => {
+    const own = Object.entries(flags).flatMap(([key, flag]) => (flag.commands.includes(command) ? key : []));
+    const keys = command === "cluster" ? ["print"] : [...own, ...(command === "prices" ? [] : fieldKeys)];
+    expect(listedFlags(text).sort()).toEqual(keys.map((key) => standardFlag(flagOf(key))).sort());
+  });
+});
+
+test("headroom plan --help starts with the fleet size", () => {
+  expect(listedFlags(commandHelp("plan")).slice(0, 2)).toEqual(["clusters", "machines"]);
+});
