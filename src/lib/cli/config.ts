@@ -52,7 +52,7 @@ async function diffFolder(
 ): Promise<Answer> {
   const flag = `--diff ${directory}`;
   const before = await reading(flag, () => io.folder(directory));
-  if (!before.size) throw new Error(`${flag}: holds no configuration`);
+  if (!before.size) throw new Error(`${flag}: contains no configuration files`);
 
   const read: ReadFile = (path) => io.readIfPresent(directory, path);
   const {files, keptPaths, notices} = await reading(flag, () => planFolderUpdate(context, wanted, read));
@@ -104,9 +104,9 @@ async function checked(
     return [text, checkText(text, versions, tables())] as const;
   });
   const output = format === "json" ? json({schema: "headroom.config-check/1", ...result}) : `${checkedText(result)}\n`;
-  const nothing = text.trim() ? "nothing was checked" : "is empty: nothing was checked";
+  const nothing = text.trim() ? "nothing was checked" : "the file is empty, so nothing was checked";
   if (result.isEmpty) return {output, over: `${file}: ${nothing}`, exitCode: exitCode("nothingChecked")};
-  const noun = result.findings.every(({name}) => name.startsWith("-")) ? "wrong flags" : "wrong names";
+  const noun = result.findings.every(({name}) => name.startsWith("-")) ? "invalid flags" : "invalid settings";
   return {output, over: result.wrong ? `${file}: ${formatCount(result.wrong, noun)}` : ""};
 }
 
