@@ -4,25 +4,25 @@
 
 - id: hypershift
   name: HyperShift
-  of: on an OpenShift cluster, of its objects HostedCluster and NodePool (hypershift.openshift.io)
+  of: on an OpenShift cluster, from HostedCluster and NodePool objects (hypershift.openshift.io)
   platforms: {aws: aws, azure: azure, metal3: agent, openstack: openstack} # docs/content/getting-started/quick-setup.md
   source: hypershift
-- {id: kkp, name: Kubermatic, of: of its own object Cluster (kubermatic.k8c.io), source: kkp-clusters}
+- {id: kkp, name: Kubermatic, of: from its own Cluster objects (kubermatic.k8c.io), source: kkp-clusters}
 - id: aws
   name: EKS
-  of: by CAPA's template
+  of: from CAPA's template
   flavor: eks
   flavors: {machine-pools: eks-machinepool, pool-machines: eks-machinepool, managed-pools: eks-managedmachinepool}
   asks: [AWS_NODE_MACHINE_TYPE, AWS_REGION, AWS_SSH_KEY_NAME]
   source: capa
 - id: azure
   name: AKS
-  of: by CAPZ's template
+  of: from CAPZ's template
   flavor: aks
   asks: [AZURE_NODE_MACHINE_TYPE]
   poolMachines: $(((workers + 1) / 2)) # its template has two pools of so many
   edit: |- # the free tier has no SLA
     sed '/^kind: AzureManagedControlPlane$/,/^spec:$/s/^spec:$/spec:\n  sku: {tier: Standard}/'
   source: capz
-- {id: gcp, name: GKE, of: by CAPG's template, flavor: gke, asks: [GCP_NETWORK_NAME, GCP_PROJECT, GCP_REGION], gate: EXP_CAPG_GKE, source: capg}
-- {id: oci, name: OKE, of: by CAPOCI's template, flavor: managed, asks: [OCI_COMPARTMENT_ID, OCI_SSH_KEY], source: capoci}
+- {id: gcp, name: GKE, of: from CAPG's template, flavor: gke, asks: [GCP_NETWORK_NAME, GCP_PROJECT, GCP_REGION], gate: EXP_CAPG_GKE, source: capg}
+- {id: oci, name: OKE, of: from CAPOCI's template, flavor: managed, asks: [OCI_COMPARTMENT_ID, OCI_SSH_KEY], source: capoci}

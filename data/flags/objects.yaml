@@ -379,58 +379,58 @@
     - ((each single)):
         level: "((if shards: warning))((if !shards: note))"
         code: not-shardable
-        message: "((deployment)) cannot be sharded: ((inShards)).((if shards:  One instance of it serves all ((shards)) shards.))"
+        message: "((deployment)) cannot be sharded: ((inShards)).((if shards:  A single instance serves all ((shards)) shards.))"
         source: ((source))
     - ((if uncovered)):
         level: note
         code: provider-not-covered
-        message: "No patch for the manager of the provider (((uncovered))): it has none at these versions."
+        message: "No controller patch is generated for the ((uncovered)) provider, because it has no controller at these versions."
     - ((if isUnknown)):
         level: warning
         code: provider-left-out
-        message: "These files leave out what depends on your provider: its manager with flags, memory and metrics, its credentials, and the templates and add-ons of its clusters. After ./up.sh, run clusterctl init --infrastructure NAME, and make clusters as its own guide says."
+        message: "These files omit everything that is specific to your provider: its controller (flags, memory and metrics), credentials, cluster templates and add-ons. After ./up.sh, run clusterctl init --infrastructure NAME, and follow the provider's documentation to create clusters."
     - ((each syncLimits)):
         level: warning
         code: sync-period
-        message: ((deployment)) keeps a sync period of ((minutes)) min, not ((syncPeriodMin)) min as the other managers. ((reason)).
+        message: ((deployment)) is limited to a sync period of ((minutes)) min, while the other controllers use ((syncPeriodMin)) min. ((reason)).
         source: ((source))
     - ((if several)):
         level: note
         code: largest
-        message: "Values are those of ((largest)), one of ((several)) management clusters, but for files that name another: for one that differs much, size the files for it (--management-cluster)."
+        message: "These files are sized for ((largest)), one of ((several)) management clusters, unless a file names a different cluster. If another management cluster differs significantly in size, generate separate files for it (--management-cluster)."
     - ((if hasPools)):
         level: note
         code: no-pool-templates
-        message: "The plan counts workers in machine pools, but the templates of clusters make MachineDeployments: take the provider's own templates of machine pools for the workers."
+        message: "The plan uses machine pools, but the generated cluster templates create MachineDeployments. Use the provider's MachinePool templates for the workers."
     - ((if hasNoMaker)):
         level: note
         code: control-planes-elsewhere
-        message: "Clusters without control-plane machines need a control plane provider such as Kamaji: their templates leave its kind for you to name (CONTROL_PLANE_KIND, such as KamajiControlPlane), and ((if hasOwn: the ClusterClass is for the other clusters alone))((if !hasOwn: there is no ClusterClass, as it would make control planes of machines))."
+        message: "Clusters without control plane machines require a control plane provider such as Kamaji. Set CONTROL_PLANE_KIND in their templates, for example to KamajiControlPlane. ((if hasOwn: The ClusterClass applies only to the other clusters))((if !hasOwn: No ClusterClass is generated, because it would create control plane machines))."
         source: kamaji
     - ((each makers)):
         level: "((if flavor: note))((if !flavor: warning))"
         code: control-planes-elsewhere
-        message: "Clusters without control-plane machines are made by ((name)), ((of)), and README.md says how: no template here makes them((if !flavor: , backup/clusters.sh does not save them)), and ((if hasOwn: the ClusterClass is for the other clusters alone))((if !hasOwn: there is no ClusterClass, as it would make control planes of machines))."
+        message: "Clusters without control plane machines are created by ((name)) ((of)). Headroom generates no template for them((if !flavor: , and backup/clusters.sh does not back them up)). See README.md for the steps. ((if hasOwn: The ClusterClass applies only to the other clusters))((if !hasOwn: No ClusterClass is generated, because it would create control plane machines))."
         source: ((source))
     - ((each pairs)): {level: ((level)), code: untested-versions, message: ((message))}
     - ((if isUntested)):
         level: warning
         code: kubernetes-skew
-        message: Cluster API ((capi)) is tested on management clusters of Kubernetes ((tested)), not on ((kubernetes)).
+        message: Cluster API ((capi)) is not tested on Kubernetes ((kubernetes)). It supports management clusters that run Kubernetes ((tested)).
         source: ((source))
     - ((if ended)):
         level: warning
         code: end-of-life
-        message: "Cluster API ((capi)) gets no fixes since ((ended)): plan its upgrade, at most three minors at a time."
+        message: "Cluster API ((capi)) reached end of life on ((ended)) and no longer receives fixes. Plan an upgrade, moving up at most three minor versions at a time."
         source: ((source))
     - ((if managedControlPlane)):
         level: note
         code: managed-control-plane
-        message: "A cloud runs the control planes of the management clusters: there are no files for kubeadm, etcd, the scheduler and the flags of the API server, and no alerts on what they measure."
+        message: "The cloud provider runs the management clusters' control planes. No files are generated for kubeadm, etcd, the scheduler or API server flags, and no alerts are generated for their metrics."
     - ((each otherEtcd)):
         level: note
         code: other-etcd
-        message: kubeadm of Kubernetes ((kubernetes)) installs etcd ((etcd)), not ((chosen)). Where kubeadm runs etcd, choose ((etcd)) here, or set etcd.local.imageTag of the ClusterConfiguration to a tag of ((chosen)) that registry.k8s.io/etcd has; where etcd runs on machines of its own, install ((chosen)) there.
+        message: kubeadm ((kubernetes)) installs etcd ((etcd)), not ((chosen)). For stacked etcd, select ((etcd)) instead, or set etcd.local.imageTag in the ClusterConfiguration to a ((chosen)) tag from registry.k8s.io/etcd. For external etcd, install ((chosen)) on the etcd nodes.
         source: ((source))
     - ((each noted)): {level: note, code: version, message: "((name)) ((version)): ((note)).", source: ((source))}
 
@@ -466,35 +466,35 @@
 # Values of the files that no version has a default for, each with its reason, and its path in the plan where it has one.
 - id: planned/monitor
   objects:
-    - &interval {component: prometheus, name: interval, value: ((interval)), why: The scrape interval of the scenario, source: headroom, explain: scenario.scrapeSeconds}
+    - &interval {component: prometheus, name: interval, value: ((interval)), why: Matches the plan's scrape interval, source: headroom, explain: scenario.scrapeSeconds}
 - id: planned/prometheus
   objects:
-    - ((if parts)): {component: prometheus, name: shards, value: ((parts)), why: "So that each has no more series than is advised, and fits its node; requests and storage are those of one", source: headroom}
+    - ((if parts)): {component: prometheus, name: shards, value: ((parts)), why: "Keeps each shard within the recommended series count and the node size. Requests and storage are per shard", source: headroom}
     - {<<: *interval, name: scrapeInterval}
-    - {component: prometheus, name: retention, value: ((retention)), why: As in the scenario, source: headroom, explain: scenario.prometheusRetentionDays}
-    - &request {component: prometheus, name: resources.requests.memory, value: ((memoryRequest)), why: "The likely estimate of the plan, rounded up, as far as its node has room", source: headroom, explain: demand.managementClusters.((id)).prometheusMemoryGB.likely}
-    - &limit {component: prometheus, name: resources.limits.memory, value: ((memoryLimit)), why: "The high estimate of the plan, rounded up, as far as its node has room", source: headroom, explain: demand.managementClusters.((id)).prometheusMemoryGB.high}
-    - {component: prometheus, name: storage, value: ((storage)), why: "The likely estimate of the plan, which fills ((diskShare)) % of it: the disk that the bill has for it", source: headroom, explain: demand.managementClusters.((id)).prometheusDiskGB.likely}
+    - {component: prometheus, name: retention, value: ((retention)), why: Matches the plan's Prometheus retention, source: headroom, explain: scenario.prometheusRetentionDays}
+    - &request {component: prometheus, name: resources.requests.memory, value: ((memoryRequest)), why: "The plan's expected usage, rounded up and limited by the node size", source: headroom, explain: demand.managementClusters.((id)).prometheusMemoryGB.likely}
+    - &limit {component: prometheus, name: resources.limits.memory, value: ((memoryLimit)), why: "The plan's high estimate, rounded up and limited by the node size", source: headroom, explain: demand.managementClusters.((id)).prometheusMemoryGB.high}
+    - {component: prometheus, name: storage, value: ((storage)), why: "The disk size in the BOM. The expected data fills ((diskShare))% of it", source: headroom, explain: demand.managementClusters.((id)).prometheusDiskGB.likely}
 - id: planned/state-metrics
   objects:
     - {<<: *request, component: kube-state-metrics, explain: demand.managementClusters.((id)).stateMetricsMemoryGB.likely}
     - {<<: *limit, component: kube-state-metrics, explain: demand.managementClusters.((id)).stateMetricsMemoryGB.high}
 - id: planned/state-definitions
   objects:
-    - {component: kube-state-metrics, name: groupVersionKind.version, value: ((version)), why: The newest that Cluster API ((capi)) serves, source: capi}
+    - {component: kube-state-metrics, name: groupVersionKind.version, value: ((version)), why: The latest API version that Cluster API ((capi)) serves, source: capi}
 - id: planned/scale-test
   objects:
-    - {component: scale-test, name: timeout of a cluster, value: ((timeout)), why: "((value)) × (((start)) + ((batch))), up to a multiple of ((step)): minutes in which a machine starts and the longest batch of the rollout is created. ((why))", source: ((source))}
+    - {component: scale-test, name: Timeout per cluster, value: ((timeout)), why: "((value)) × (((start)) + ((batch))) minutes, rounded up to a multiple of ((step)). Based on the machine startup time plus the time to create the slowest rollout batch. ((why))", source: ((source))}
 - id: planned/phase
   objects:
-    - {component: scale-test, name: "((id)): clusters in a batch", value: ((size)), why: "Up to ((clusters)), ((hours)) h", source: S001, explain: rollout.batches.phases.((id)).size}
-    - {component: scale-test, name: "((id)): seconds of pause", value: ((pauseSeconds)), why: To look at the checks after each batch, source: S001, explain: rollout.batches.phases.((id)).pauseSeconds}
+    - {component: scale-test, name: "Clusters per batch (phase: ((id)))", value: ((size)), why: "Used until the fleet reaches ((clusters)). This phase takes ((hours)) h", source: S001, explain: rollout.batches.phases.((id)).size}
+    - {component: scale-test, name: "Pause in seconds (phase: ((id)))", value: ((pauseSeconds)), why: Allows time to review the checks after each batch, source: S001, explain: rollout.batches.phases.((id)).pauseSeconds}
 - id: planned/dashboard # where panels turn red, by their ids
   objects:
-    - {component: prometheus, name: clusters, value: ((moreClusters)), why: More than the ((clusters)) that the management clusters of the plan carry, source: headroom, explain: room.clusters}
-    - {component: prometheus, name: machines, value: ((moreMachines)), why: More than the ((machines)) that the management clusters of the plan carry, source: headroom, explain: room.clusters}
+    - {component: prometheus, name: clusters, value: ((moreClusters)), why: Just above the plan's capacity of ((clusters)) clusters, source: headroom, explain: room.clusters}
+    - {component: prometheus, name: machines, value: ((moreMachines)), why: Just above the plan's capacity of ((machines)) machines, source: headroom, explain: room.clusters}
     - component: prometheus
       name: etcd-size
       value: ((bytes))
-      ((if alarm)): {why: "The alarm of the plan, ((value)) GiB", source: ((source)), explain: targets.((role)).quota-alarm}
-      ((if !alarm)): {why: Three quarters of the quota, source: headroom, explain: demand.managementClusters.((id)).etcdAlarmMB.likely}
+      ((if alarm)): {why: "The plan's alert threshold of ((value)) GiB", source: ((source)), explain: targets.((role)).quota-alarm}
+      ((if !alarm)): {why: 75% of the etcd quota, source: headroom, explain: demand.managementClusters.((id)).etcdAlarmMB.likely}

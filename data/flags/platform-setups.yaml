@@ -5,16 +5,16 @@
 # Source: argo-helm, charts/argo-cd.
 - id: argo-cd
   install: |-
-    ((if severalSites: [[ $site != "${sites[0]}" ]] || # one serves all management clusters
+    ((if severalSites: [[ $site != "${sites[0]}" ]] || # One Argo CD instance serves all management clusters.
       ))chart argocd argo-cd argo-cd https://argoproj.github.io/argo-helm 10.11.0 argocd
-  delivery: {file: argo-cd.yaml, how: "set `GIT_REPOSITORY_URL` in `values.sh`, regenerate and commit this folder, and apply `argo-cd.yaml`((if severalSites:  in `((firstSite))`, after `argocd cluster add CONTEXT --name NAME` for each management cluster))"}
+  delivery: {file: argo-cd.yaml, how: "set `GIT_REPOSITORY_URL` in `values.sh`, regenerate and commit this directory, and apply `argo-cd.yaml`((if severalSites:  in `((firstSite))`. Before you apply it, register each management cluster with `argocd cluster add CONTEXT --name NAME`))"}
 
 # Flux keeps itself in Git, where its version changes by a commit. Source: fluxcd.io/flux/installation.
 - id: flux
   delivery:
     file: flux.yaml
     how: >-
-      commit this folder, run `flux bootstrap git --url=ssh://ADDRESS --path=flux/((firstSite))` unless Flux follows this repository already, and then `kubectl apply -f flux.yaml --selector 'folder in (management,((firstSite)))'`((if severalSites: , in each management cluster with its own name))
+      commit this directory. If Flux does not already sync this repository, run `flux bootstrap git --url=ssh://ADDRESS --path=flux/((firstSite))`. Then run `kubectl apply -f flux.yaml --selector 'folder in (management,((firstSite)))'`((if severalSites: . Repeat this in each management cluster, replacing `((firstSite))` with that cluster's name))
 
 # Without the Cluster API that it brings, as two in one cluster would work on the same objects. Source: Rancher, its chart.
 - id: rancher
