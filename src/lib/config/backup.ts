@@ -80,6 +80,6 @@ function backupReadme(context: FleetContext, compares: boolean): ConfigFile {
   return configFile({
     path: "backup/README.md",
     text: filledText(fileIn(context.tables.scripts, "backup/README.md"), places),
-    about: "What is backed up, how it is restored, and how to rehearse it."
+    about: "What is backed up, how to restore it and how to test a restore."
   });
 }

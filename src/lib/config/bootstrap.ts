@@ -36,7 +36,7 @@ export function managementMachines(context: FleetContext) {
 /** Undefined where Cluster API cannot make it: clusterctl moves nothing to shards, and a template has no etcd apart. */
 export function managementSize(context: FleetContext): ClusterSize | undefined {
   const {controlCount: controlPlaneMachines, workerCount} = managementMachines(context);
-  const size = {id: MANAGEMENT_SIZE, title: "A management cluster", controlPlaneMachines, workers: [workerCount]};
+  const size = {id: MANAGEMENT_SIZE, title: "a management cluster", controlPlaneMachines, workers: [workerCount]};
   const {management, scenario} = context.plan;
   const isSized = context.tables.objects.some(({id}) => id === `bootstrap/${scenario.provider}`);
   const isPlain = !installerOf(context) && hasStackedEtcd(context) && management.shards === 1 && hasTemplates(context);

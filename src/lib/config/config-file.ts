@@ -35,7 +35,7 @@ export const joinedFile = (path: string, about: string, files: readonly ConfigFi
 export function withPlanned(script: string, values: Readonly<Record<string, string | number>>): string {
   return Object.entries(values).reduce((text, [name, value]) => {
     const line = new RegExp(`^${name}=(?:\\([^)]*\\)|.*)$`, "m");
-    if (!line.test(text)) throw new Error(`the script has no ${name}`);
+    if (!line.test(text)) throw new Error(`the script does not assign the variable ${name}`);
     return text.replace(line, () => `${name}=${value}`);
   }, script);
 }

@@ -4,6 +4,7 @@ import type {Metric} from "../catalog/vocabulary.js";
 import {ruleValue} from "../model/rows.js";
 import {inNumbers} from "../model/value.js";
 import type {Target} from "../sizing/targets.js";
+import {formatQuantity} from "../text/format.js";
 import {bashList, type ConfigFile, type ConfigValue, configFile, plannedValue} from "./config-file.js";
 import {
   type ConfigContext,
@@ -38,7 +39,7 @@ export function etcdMaintenance(context: ConfigContext): ConfigFile {
   const rule = (id: string) => configRuleRow(context, id);
   const [share, free, pause] = [rule("defrag-free-share"), rule("defrag-free-mb"), rule("maintenance-pause")];
   const values = [share, free, pause].map(({label: name, value, unit, why, source}) =>
-    plannedValue({name, component: "etcd", value: `${value} ${unit}`, why, source})
+    plannedValue({name, component: "etcd", value: formatQuantity(value, unit), why, source})
   );
   const planned = {free_share: share.value, free_bytes: free.value * 1e6, pause: `\${PAUSE:-${pause.value}}`};
   return scriptFile("etcd/maintain.sh", context, {planned, values});
@@ -67,12 +68,12 @@ export function etcdSettings(context: ConfigContext): ConfigValue[] {
 function settingOf(name: string, target: Target, amount: number, context: ConfigContext): ConfigValue {
   const isTwoGib = name === QUOTA && amount === 2;
   const value = name === QUOTA ? amount * BYTES_PER_GIB : amount;
-  const formula = name === QUOTA ? `${amount} GiB × ${BYTES_PER_GIB}` : String(amount);
+  const formula = name === QUOTA ? `${amount} GiB in bytes` : "";
   return setting(context, {
     component: "etcd",
     name,
     value: isTwoGib ? 0 : value,
-    why: [isTwoGib ? "0 stands for 2 GiB" : formula, target.reason].filter(Boolean).join("; "),
+    why: [isTwoGib ? "0 means 2 GiB" : formula, target.reason].filter(Boolean).join(". ") || "The plan's etcd target",
     source: target.source,
     explain: `targets.${target.role}.${target.metric}`
   });
@@ -80,7 +81,7 @@ function settingOf(name: string, target: Target, amount: number, context: Config
 
 function compaction(targets: readonly Target[], context: ConfigContext): ConfigValue {
   const reason = targets.find(({metric}) => metric === "compaction")?.reason;
-  const why = reason || "kube-apiserver compacts every 5 minutes, so that nothing is left to remove";
+  const why = reason || "kube-apiserver compacts every 5 minutes, so etcd auto-compaction is not needed";
   const name = "--auto-compaction-retention";
   return setting(context, {component: "etcd", name, value: 0, why, source: "kubernetes"});
 }
@@ -89,7 +90,7 @@ function compaction(targets: readonly Target[], context: ConfigContext): ConfigV
 function stackedEtcdSettings(context: ConfigContext): ConfigValue[] {
   const own = etcdSettings(context).map((value) => {
     if (value.name !== "--snapshot-count") return value;
-    const why = `${value.why}; kubeadm writes it itself`;
+    const why = `${value.why}. You do not need to set this flag, because kubeadm adds it`;
     const name = "etcd.local.extraArgs.snapshot-count";
     const byKubeadm = setting(context, {...value, component: "kubeadm", name, why});
     return byKubeadm.isDefault ? byKubeadm : value;
@@ -172,7 +173,7 @@ export function kubeadmPatches(context: ConfigContext): ConfigFile[] {
       configFile({
         path: `kubeadm/patches/${component}0+json.yaml`,
         text: toYaml(operations),
-        about: `Flags of ${called} for control planes that exist: kubeadm upgrade node --patches kubeadm/patches. Use it or the extraArgs of the ClusterConfiguration, not both.`,
+        about: `Adds flags to ${called} on an existing control plane. Run kubeadm upgrade node --patches kubeadm/patches. Use either this patch or extraArgs in the ClusterConfiguration, not both.`,
         values
       })
     ];
@@ -187,7 +188,7 @@ export function schedulerFile(
   const from = configRule(context, "scheduler-large-cluster");
   const ofGuide = ["kube-api-qps", "kube-api-burst", "percentageOfNodesToScore"].map((metric) => {
     const row = context.catalog.settings.find((one) => one.component === "kube-scheduler" && one.metric === metric);
-    if (!row) throw new Error(`guide/settings.csv: no ${metric} of kube-scheduler`);
+    if (!row) throw new Error(`guide/settings.csv: no ${metric} row for kube-scheduler`);
     return row.value;
   });
   const named = ([qps, burst, percentage]: readonly unknown[]) => ({qps, burst, percentage});
@@ -264,7 +265,7 @@ export function seatsOf(context: ConfigContext) {
     /** As many as the managers' calls can fill. */
     wanted: seats,
     shares,
-    whyShares: `max(${least}, ${wanted}): ${least} give more than the ${nominalSeats(given, low, all)} seats that all controllers share without it, even at ${given} seats in all; ${wanted} give a seat to each of the managers' calls of a second`,
+    whyShares: `max(${least}, ${wanted}). With ${least} shares, Cluster API gets more than the ${nominalSeats(given, low, all)} seats that all controllers share by default, even if the total stays at ${given} seats. With ${wanted} shares, it gets enough seats for its controllers' request rate`,
     /** Of the new level with the in-flight limits raised, and with them left as they are. */
     own: nominalSeats(total, shares, all + shares),
     ownUnraised: nominalSeats(given, shares, all + shares),
@@ -274,7 +275,7 @@ export function seatsOf(context: ConfigContext) {
     /** All seats that keep every other level as it is. */
     total,
     mutating: Math.ceil(total / 3),
-    whyTotal: `${given} × (${all} + ${shares}) / ${all} seats, so that no other priority level loses any to the ${shares} shares of Cluster API`
+    whyTotal: `The total is ${given} × (${all} + ${shares}) / ${all}, so that adding ${shares} shares for Cluster API does not reduce the seats of any other priority level`
   };
 }
 

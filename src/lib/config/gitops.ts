@@ -31,8 +31,8 @@ export function gitopsFiles(context: FleetContext, isInRepository: boolean): Con
   const shared = ["../priority", "../monitoring", ...(isInRepository ? ["../object-store"] : [])];
   return [
     ...argoFiles(context, true),
-    kustomization("priority", {resources: ["cluster-api.yaml"]}, "Priority of Cluster API in the API server."),
-    kustomization("policies", {resources: shared}, "What every management cluster gets."),
+    kustomization("priority", {resources: ["cluster-api.yaml"]}, "API Priority and Fairness settings for Cluster API."),
+    kustomization("policies", {resources: shared}, "Resources that apply to every management cluster."),
     ...sitesOf(context.plan).flatMap((site) => siteFiles(site, context))
   ];
 }
@@ -44,9 +44,9 @@ function siteFiles(site: Site, context: FleetContext): ConfigFile[] {
   const resources = ["../../../policies", "prometheus.yaml", ...beside, "clusters"];
   const labels = {"cluster-region": site.regionSlug, [CLUSTER_LABEL.replace("_", "-")]: site.id};
   const places = {id: site.id, labels, namespaces: clusterNamespaces(context).map((name) => ({name}))};
-  const ofClusters = `Workload clusters of ${site.id}: add their files here, but no Secret with credentials.`;
+  const ofClusters = `Workload clusters managed by ${site.id}. Add their manifests here, but do not commit Secrets that contain credentials.`;
   return [
-    kustomization(site.path, {resources}, `Management cluster ${site.id}.`),
+    kustomization(site.path, {resources}, `Resources for management cluster ${site.id}.`),
     kustomization(`${site.path}/clusters`, {resources: ["namespaces.yaml"]}, ofClusters),
     manifestFile("clusters/namespaces.yaml", context, {path: `${site.path}/clusters/namespaces.yaml`, places})
   ];
@@ -58,6 +58,6 @@ export function deliveryFile(path: "argo-cd.yaml" | "flux.yaml", context: FleetC
   if (path === "flux.yaml")
     return manifestFile(path, context, {places: {folders: [{name: "management", path: "management"}, ...sites]}});
   const about =
-    "Has Argo CD apply management/ and the folder of each management cluster. Set GIT_REPOSITORY_URL in values.sh, regenerate, and apply this file. Argo CD has to know each of several clusters by its name: argocd cluster add CONTEXT --name mc2. Nothing is pruned by itself: a Cluster object that vanishes takes its machines along.";
+    "Configures Argo CD to sync management/ and each management cluster's directory. Set GIT_REPOSITORY_URL in values.sh, regenerate the files, and apply this file. If you have several management clusters, register each by name, for example: argocd cluster add CONTEXT --name mc2. Automatic pruning is off, because deleting a Cluster object also deletes its machines.";
   return joinedFile(path, about, argoFiles(context, false));
 }

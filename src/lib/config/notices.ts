@@ -2,6 +2,7 @@ import {compareVersions} from "../catalog/versions.js";
 import {factsOf, managerOf} from "../catalog/vocabulary.js";
 import {withInfeasibleText} from "../plan/headline.js";
 import {allManaged, type Plan} from "../plan/plan.js";
+import {monthText} from "../text/dates.js";
 import {formatCount, formatList, formatNumber} from "../text/format.js";
 import type {ConfigFile, ConfigValue} from "./config-file.js";
 import type {ConfigContext, ConfigVersions} from "./context.js";
@@ -53,6 +54,7 @@ function versionPlaces({plan, tables, versions}: ConfigContext): Places {
   return {
     ...versions,
     ...support,
+    ended: support.ended && formatDay(support.ended),
     tested: `${managementFrom} to ${newest}`,
     isUntested: compareVersions(kubernetes, managementFrom) < 0 || compareVersions(kubernetes, newest) > 0,
     pairs: plan.notices
@@ -68,8 +70,14 @@ function versionPlaces({plan, tables, versions}: ConfigContext): Places {
   };
 }
 
+/** Formats an ISO date as "August 18, 2026". */
+function formatDay(date: string): string {
+  const [month, year] = monthText(date).split(" ");
+  return `${month} ${Number(date.slice(8))}, ${year}`;
+}
+
 export function configHeadline(files: readonly ConfigFile[], {plan, versions, catalog}: ConfigContext): string {
-  const said = "Download the files, and apply them in the order of their README.";
+  const said = "Follow the steps in README.md.";
   return withInfeasibleText(plan, `${said} ${valuesSentence(files, versions, plan)}`, catalog);
 }
 
@@ -77,10 +85,8 @@ export function valuesSentence(files: readonly ConfigFile[], versions: ConfigVer
   const values = distinctValues(files);
   const set = values.filter(({isDefault}) => !isDefault).length;
   const left = values.length - set;
-  const kept = left
-    ? `; ${formatNumber(left)} more ${left === 1 ? "is right by default" : "are right by default"}`
-    : "";
-  return `They set ${formatCount(set, "values")}${kept}. The versions are ${versionsText(versions, plan)}.`;
+  const kept = left ? ` and leave ${formatNumber(left)} at the default` : "";
+  return `The files set ${formatCount(set, "values")}${kept}. They target ${versionsText(versions, plan)}.`;
 }
 
 /** The versions in words: "Cluster API v1.14, CAPX v1.10, etcd v3.7 and Kubernetes v1.36". */

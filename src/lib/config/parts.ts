@@ -1,24 +1,24 @@
 /** What `--with` adds to the files of a plan. */
 export const parts = [
-  {name: "bootstrap", about: "a first management cluster, made by Cluster API"},
-  {name: "external-etcd", about: "an etcd on machines of its own"},
-  {name: "kubeadm", about: "settings of a control plane that kubeadm runs"},
+  {name: "bootstrap", about: "Bootstrap files to create the first management cluster with Cluster API"},
+  {name: "external-etcd", about: "External etcd on dedicated nodes"},
+  {name: "kubeadm", about: "kubeadm configuration for a new control plane"},
   {
     name: "patches",
-    about: "the same for a control plane that is there, with its scheduler, maintenance of etcd, and encrypted Secrets"
+    about: "Patches for an existing control plane, plus scheduler configuration, etcd maintenance and Secret encryption"
   },
-  {name: "priority", about: "seats of Cluster API in the API server"},
-  {name: "thanos", about: "Thanos"},
-  {name: "shards", about: "several instances of the managers"},
-  {name: "kustomize", about: "the managers by clusterctl alone or by Kustomize"},
-  {name: "operator", about: "the managers by the Cluster API operator"},
-  {name: "templates", about: "templates of clusters, our own beside those of the provider"},
-  {name: "clusterclass", about: "a ClusterClass of one's own"},
-  {name: "scale-test", about: "a test that makes all clusters, and labels for them"},
-  {name: "compare", about: "a script that compares clusters after a restore, also where they are few"},
-  {name: "velero", about: "a schedule for Velero"},
-  {name: "monitors", about: "each object of monitoring in a file of its own"},
-  {name: "gitops", about: "a tree of kustomizations for Argo CD, with Thanos"}
+  {name: "priority", about: "API Priority and Fairness settings for Cluster API"},
+  {name: "thanos", about: "Thanos for centralized metrics"},
+  {name: "shards", about: "Sharded controllers"},
+  {name: "kustomize", about: "Controller installation with clusterctl or Kustomize"},
+  {name: "operator", about: "Controller installation with the Cluster API Operator"},
+  {name: "templates", about: "Headroom's cluster templates, in addition to the provider's templates"},
+  {name: "clusterclass", about: "Custom ClusterClass"},
+  {name: "scale-test", about: "Scale test that creates all clusters, and a script that labels them"},
+  {name: "compare", about: "Script that checks clusters after a restore (omitted by default for small fleets)"},
+  {name: "velero", about: "Velero backup schedule"},
+  {name: "monitors", about: "Monitoring resources as separate files"},
+  {name: "gitops", about: "Kustomize directory tree for Argo CD, including Thanos"}
 ] as const;
 
 export type PartName = (typeof parts)[number]["name"];

@@ -33,7 +33,7 @@ export function readme(paths: ReadonlySet<string>, context: FleetContext): Confi
   const {plan, versions, tables, actions = []} = context;
   const {scenario, management} = plan;
   const fleet = `${formatCount(scenario.clusters, "workload clusters")} with ${formatCount(scenario.machines, "machines")}`;
-  const introduction = `For ${fleet} in ${formatCount(management.clusters, "management clusters")}, with Cluster API ${versions.capi} and Kubernetes ${versions.kubernetes}.`;
+  const introduction = `These files set up ${formatCount(management.clusters, "management clusters")} for ${fleet}, using Cluster API ${versions.capi} and Kubernetes ${versions.kubernetes}.`;
   const warnings = configNotices(context).filter(({level}) => level === "warning");
   const places = {
     ...versions,
@@ -48,7 +48,7 @@ export function readme(paths: ReadonlySet<string>, context: FleetContext): Confi
     growth: actions.length ? ["## As the fleet grows", "", ...bullets(actions.map(escapeMarkdown))] : []
   };
   const text = filledText(fileIn(tables.scripts, "readme/README.md"), places);
-  return configFile({path: "README.md", text, about: "What has to be there, and three steps."});
+  return configFile({path: "README.md", text, about: "Prerequisites and the three deployment steps."});
 }
 
 const bullets = (lines: readonly string[]) => lines.map((line) => `- ${line}`);
@@ -65,7 +65,8 @@ function conditions(paths: ReadonlySet<string>, context: FleetContext): Places {
   const ofThanos = (of: "vcpu" | "memoryGiB") => sum(thanos, (line) => (line.instances ?? 1) * line[of].plan);
   const largest = (of: "vcpu" | "memoryGiB") => Math.max(...thanos.map((line) => line[of].plan));
   const nodes = managementLines(context).map(
-    ({nodes, vcpu, memoryGiB}) => `${formatCount(nodes.plan, "nodes")} of ${vcpu.plan} vCPU and ${memoryGiB.plan} GiB`
+    ({nodes, vcpu, memoryGiB}) =>
+      `${formatCount(nodes.plan, "nodes")} (${vcpu.plan} vCPU and ${memoryGiB.plan} GiB per node)`
   );
   const ofTemplate = paths.has("clusters/upstream/build.sh") && provider?.upstream?.later;
   const quotas = plan.notices.filter(({code}) => code === "quotas" || code === "provider-needs");
@@ -76,7 +77,7 @@ function conditions(paths: ReadonlySet<string>, context: FleetContext): Places {
       (paths.has("controllers/patch-controllers.sh") || plan.management.shards > 1 || provider?.afterInstall),
     isSmall: isSmall(context),
     smallFleet: configRule(context, "small-fleet"),
-    nodes: nodes.join(", "),
+    nodes: formatList(nodes),
     storageDriver: tables.addons.find(({id, by}) => id === `${place}/csi` && by !== "nothing")?.name,
     tools: formatList(
       ["kubectl", "helm", "envsubst", "clusterctl", ...tools, ...(provider?.tools ?? [])].map((tool) => `\`${tool}\``)
@@ -85,7 +86,7 @@ function conditions(paths: ReadonlySet<string>, context: FleetContext): Places {
     hasThanos: paths.has("thanos.yaml"),
     thanosNodes:
       thanos.length &&
-      `${ofThanos("vcpu")} vCPU and ${ofThanos("memoryGiB")} GiB, of which ${largest("vcpu")} vCPU and ${largest("memoryGiB")} GiB on one machine`,
+      `${ofThanos("vcpu")} vCPU and ${ofThanos("memoryGiB")} GiB in total, including ${largest("vcpu")} vCPU and ${largest("memoryGiB")} GiB on a single node`,
     needs: bullets([
       ...(provider?.needs ?? []),
       ...catalog.sentences.flatMap(({id, text}) => (id === `installer/${platformIdOf(scenario)}` ? text : [])),
@@ -127,9 +128,7 @@ function clusterPlaces(paths: ReadonlySet<string>, context: FleetContext): Place
   const cloudProvider = addonsOf(context).find(({addon, by}) => waits && addon === "ccm" && by === "yourself");
   const hosted = clusterSizes(plan).find(({controlPlaneMachines}) => controlPlaneMachines === 0);
   const maker = controlPlaneProviderOf(context);
-  const classes = madeSizes(context).map(
-    ({id, title}) => `\`${id}\` (${escapeMarkdown(title.replace(/: a cluster$/, ""))})`
-  );
+  const classes = madeSizes(context).map(({id, profile = id}) => `\`${id}\` (${escapeMarkdown(profile)})`);
   return {
     hasClusterScript: paths.has("cluster.sh"),
     addresses:

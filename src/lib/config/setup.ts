@@ -171,9 +171,9 @@ function describeVariable(row: ConfigTables["variables"][number], {tables, versi
   const value = row.value ?? tables.addons.find(({versionVariable}) => versionVariable === id)?.version ?? "";
   const said = [
     `${about}${example ? `, such as ${example}` : ""}.`,
-    optional && !value && "May stay empty.",
-    secret && "Secret: never write it here, but export it before.",
-    find && `See: ${find}`,
+    optional && !value && "Optional.",
+    secret && "Secret: export it in your shell instead of writing it here.",
+    find && `Find it with \`${find}\`.`,
     value && `Default: ${value}`
   ];
   const comment = filledIn(said.filter(Boolean).join(" "), {...supportOf(tables, versions.capi)});

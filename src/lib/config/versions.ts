@@ -21,8 +21,8 @@ export function versionsToChoose({configVersions}: ConfigTables, component: Chos
 }
 
 export const defaultWords: Readonly<Record<ChosenComponent, string>> = {
-  etcd: "the one that kubeadm installs",
-  kubernetes: "the newest that Cluster API runs on"
+  etcd: "the version that kubeadm installs",
+  kubernetes: "the latest version that Cluster API supports"
 };
 
 export function defaultVersion(

@@ -79,7 +79,7 @@ export function findFlags(text: string, tables: ConfigTables) {
   };
   const read = (line: Line, ofDocument?: string) => {
     const {value, above} = line;
-    if (/xtraArgs\b/.test(value)) addUnknown("extraArgs within a line", line);
+    if (/xtraArgs\b/.test(value)) addUnknown("inline extraArgs", line);
     for (const {before, isWeak, name, value, hasValue} of flagsOn(line)) {
       const owner = ownerOf(line, before, names);
       const {component, program} = owner ?? {};

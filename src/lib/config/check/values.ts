@@ -14,12 +14,12 @@ export interface ValueProblem {
 
 /** Values as Go's packages flag and pflag read them. */
 const forms: Readonly<Partial<Record<Flag["type"], {readonly pattern: RegExp; readonly takes: string}>>> = {
-  int: {pattern: /^[+-]?(?:\d[\d_]*|0[xX][\da-fA-F]+)$/, takes: "a whole number"},
+  int: {pattern: /^[+-]?(?:\d[\d_]*|0[xX][\da-fA-F]+)$/, takes: "an integer"},
   float: {pattern: /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/, takes: "a number"},
   bool: {pattern: /^(?:1|0|t|f|T|F|true|false|TRUE|FALSE|True|False)$/, takes: "true or false"},
   duration: {
     pattern: /^[+-]?(?:0|(?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+)$/,
-    takes: "a duration with its unit, such as 10m"
+    takes: "a duration with a unit, such as 10m"
   }
 };
 
@@ -27,7 +27,7 @@ const forms: Readonly<Partial<Record<Flag["type"], {readonly pattern: RegExp; re
 const ownForms = new Map([
   [
     "--watch-cache-sizes",
-    {pattern: /^(?:[^#,]*#\+?\d+(?:,|$))*$/, takes: "resource.group#size", heeded: /^(?:[^#,]*#0(?:,|$))+$/}
+    {pattern: /^(?:[^#,]*#\+?\d+(?:,|$))*$/, takes: "in the form resource.group#size", heeded: /^(?:[^#,]*#0(?:,|$))+$/}
   ]
 ]);
 
@@ -49,13 +49,13 @@ export function checkValue(use: FlagUse, flag: Flag, tables: ConfigTables): Valu
   const form = ownForms.get(name) ?? forms[flag.type];
   if (isOpen(value)) return "open";
   if (form && !form.pattern.test(value)) {
-    const message = `${name} of ${component} takes ${form.takes}, got ${JSON.stringify(value)}: it would not start`;
+    const message = `${name} in ${component} must be ${form.takes}, got ${JSON.stringify(value)}. The component would fail to start`;
     return {problem: "bad-value", message, source: flag.source};
   }
   const ranges = rangesOf(use, tables);
   for (const row of ranges) {
     const expected = row.among.length ? choices(row.among, value) : bounds(row, flag.type, value);
-    const message = `${name} of ${component} must be ${expected}, got ${JSON.stringify(value)}. ${row.why}`;
+    const message = `${name} in ${component} must be ${expected}, got ${JSON.stringify(value)}. ${row.why}`;
     if (expected) return {problem: "out-of-range", message, source: row.source};
   }
   return ranges.some(({above}) => above) || !(form || ranges.length) ? "open" : undefined;
@@ -99,7 +99,7 @@ function namesTaken({component, name, version}: FlagUse, {featureGates, admissio
 
 function checkNames(use: FlagUse, known: ReturnType<typeof namesTaken>): ValueProblem | undefined {
   const {component, name, version, value} = use;
-  const at = `${name} of ${component}${version ? ` ${version}` : ""}`;
+  const at = `${name} in ${component}${version ? ` ${version}` : ""}`;
   const isGates = name === "--feature-gates";
   for (const item of value.split(",").filter((one) => one && !isOpen(one.replace(/=.*/, "")))) {
     const [written = "", state] = item.trim().split("=");
@@ -107,16 +107,14 @@ function checkNames(use: FlagUse, known: ReturnType<typeof namesTaken>): ValuePr
     const source = row?.source ?? known[0]?.source ?? "";
     const isAll = isGates && /^All(?:Alpha|Beta)$/.test(written);
     if (!isAll && !(row && (version === undefined || isThere(row, version)))) {
-      const span = row
-        ? `, which is there from ${row.since} on${row.removed ? ` and gone from ${row.removed} on` : ""}`
-        : "";
-      const message = `${at} has no ${isGates ? "gate" : "plugin"} ${JSON.stringify(written)}${span}: it would not start`;
+      const span = row ? ` (added in ${row.since}${row.removed ? `, removed in ${row.removed}` : ""})` : "";
+      const message = `${at} does not accept the ${isGates ? "feature gate" : "plugin"} ${JSON.stringify(written)}${span}. The component would fail to start`;
       return {problem: isGates ? "unknown-gate" : "out-of-range", message, source};
     }
     if (isGates && !isOpen(state ?? "") && !forms.bool?.pattern.test(state ?? ""))
       return {
         problem: "bad-value",
-        message: `${at} takes ${written}=true or ${written}=false, got ${JSON.stringify(item)}`,
+        message: `${at} requires ${written}=true or ${written}=false, got ${JSON.stringify(item)}`,
         source
       };
   }

@@ -19,26 +19,26 @@ export function addonLabels(addons: readonly Addon[]): Readonly<Record<string, s
 export function addonLines(addons: readonly Addon[]): string[] {
   const lines = addons.map(({addon, name, by, note}) => {
     const how = {
-      HelmChartProxy: `, by the HelmChartProxy in ${PATH}`,
-      ClusterResourceSet: ", by the ClusterResourceSet in clusters/shared.yaml",
-      yourself: ": yours to install",
+      HelmChartProxy: `, installed by the HelmChartProxy in ${PATH}`,
+      ClusterResourceSet: ", installed by the ClusterResourceSet in clusters/shared.yaml",
+      yourself: ", which you must install yourself",
       nothing: ""
     }[by];
     return `${addon}: ${name}${how}. ${note}.`;
   });
-  return ["What the cluster needs beside its machines:", ...lines];
+  return ["Required add-ons:", ...lines];
 }
 
 export function addonFiles(context: ConfigContext): ConfigFile[] {
   const charts = addonsOf(context).filter(({by}) => by === "HelmChartProxy");
   if (!charts.length || !hasTemplates(context)) return [];
   const files = charts.map((row) => chartProxies(row, context));
-  const where = context.plan.management.shards > 1 ? "the namespace of each shard" : "the namespace of the clusters";
+  const where = context.plan.management.shards > 1 ? "each shard's namespace" : "the clusters' namespace";
   return [
     configFile({
       path: PATH,
       text: templateYaml(files.flatMap(({objects}) => objects)),
-      about: `Charts for the clusters of the templates, selected by their labels: ${charts.map(({name}) => name).join(", ")}. Cluster API Add-on Provider Helm installs them: clusterctl init --addon helm, then fill in the versions of the charts with clusterctl generate yaml --from and apply it in ${where}.`,
+      about: `Helm charts for the workload clusters: ${charts.map(({name}) => name).join(", ")}. The Cluster API Add-on Provider for Helm installs them on clusters with matching labels. Run clusterctl init --addon helm, fill in the chart versions with clusterctl generate yaml --from FILE, and apply the result in ${where}.`,
       values: files.flatMap(({values}) => values)
     })
   ];

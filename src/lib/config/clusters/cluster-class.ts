@@ -27,7 +27,7 @@ export function clusterClassFiles(context: FleetContext): ConfigFile[] {
     configFile({
       path: `clusterclass/${CLASS_FILE}.yaml`,
       text: templateYaml(classObjects(name, makers), placeholders(infrastructure)),
-      about: `A ClusterClass for Cluster API ${context.versions.capi} (${api}). ClusterClass is an alpha feature in every version: the managers need CLUSTER_TOPOLOGY=true when they are installed. Fill it in once with clusterctl generate yaml --from; its patches set what differs by cluster. ${infrastructure.note}`,
+      about: `A ClusterClass for Cluster API ${context.versions.capi} (${api}). ClusterClass is an alpha feature in every version, so install the controllers with CLUSTER_TOPOLOGY=true. Render this file once with clusterctl generate yaml --from FILE. The ClusterClass patches set the per-cluster values. ${infrastructure.note}`,
       values: makers.values
     }),
     ...sizes.map(({id, title, controlPlaneMachines, workers, values}) => {
@@ -45,7 +45,7 @@ export function clusterClassFiles(context: FleetContext): ConfigFile[] {
       return configFile({
         path: `clusterclass/${id}.yaml`,
         text: templateYaml(topology, {comments}),
-        about: `${title} of the ClusterClass. It lies in its namespace, and of its shard where the plan has shards.${credentialsNote(infrastructure)}`,
+        about: `Creates ${title} from the ClusterClass. Apply it in the same namespace as the ClusterClass. In a sharded layout, use the shard's namespace.${credentialsNote(infrastructure)}`,
         values
       });
     })

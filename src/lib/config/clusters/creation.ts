@@ -24,12 +24,12 @@ export function startupTime(context: ConfigContext): ConfigValue & {readonly val
   const wait = batchMinutes(context, "providerMinutes");
   const value = Math.ceil((row.value + wait) / STEP_MINUTES) * STEP_MINUTES;
   return {
-    name: "nodeStartupTimeout in minutes",
+    name: "nodeStartupTimeout (minutes)",
     component: "cluster",
     value,
     default: 10,
     isDefault: value === 10,
-    why: `${row.value} min to start, and ${sixDigits(wait)} min until the provider has created the largest batch of the rollout. ${row.why}`,
+    why: `${row.value} min for a machine to start, plus ${sixDigits(wait)} min for the provider to create the largest rollout batch. ${row.why}`,
     source: row.source
   };
 }

@@ -8,8 +8,10 @@ import {controlPlaneProviderOf} from "../providers.js";
 export interface ClusterSize {
   /** A part of file names: cluster, or the name of the class. */
   readonly id: string;
-  /** "A cluster", or "Edge site: a cluster". */
+  /** A noun phrase for use inside a sentence, such as "a workload cluster in the Edge profile". */
   readonly title: string;
+  /** The name of the cluster profile, or undefined if the plan has no profiles. */
+  readonly profile?: string;
   /** 0 is a control plane that somebody else runs. */
   readonly controlPlaneMachines: number;
   readonly workers: readonly number[];
@@ -26,15 +28,17 @@ export function clusterSizes({scenario}: Pick<Plan, "scenario">): ClusterSize[] 
     [CLASS_FILE, MANAGEMENT_SIZE]
   );
   if (classes.length)
-    return classes.map((one, index) =>
-      sizeOf({id: ids[index] ?? "", title: `${one.name}: a cluster`, why: `The class ${one.name}`}, one)
-    );
+    return classes.map((one, index) => {
+      const title = `a workload cluster in the ${one.name} profile`;
+      const why = `From the cluster profile ${one.name}`;
+      return sizeOf({id: ids[index] ?? "", title, profile: one.name, why}, one);
+    });
   const mean = machines / clusters;
   const ownMachines = largestOdd(Math.min(controlPlaneMachines, Math.floor(mean)));
   const workers = Math.max(0, Math.round(mean - ownMachines));
-  const why = `The mean cluster: ${formatCount(machines, "machines")} / ${formatCount(clusters, "clusters")}`;
+  const why = `Based on the average cluster size: ${formatCount(machines, "machines")} / ${formatCount(clusters, "clusters")}`;
   const shape = {controlPlaneMachines: ownMachines, workers, machineDeployments};
-  return [sizeOf({id: "cluster", title: "A cluster", why}, shape)];
+  return [sizeOf({id: "cluster", title: "a workload cluster", why}, shape)];
 }
 
 export const workersOf = ({workers}: Pick<ClusterSize, "workers">) => workers.reduce((sum, count) => sum + count, 0);
@@ -50,7 +54,10 @@ const largestOdd = (count: number) => (count > 0 && count % 2 === 0 ? count - 1 
 
 type Shape = Pick<Scenario["classes"][number], "controlPlaneMachines" | "workers" | "machineDeployments">;
 
-function sizeOf({why, ...named}: {id: string; title: string; why: string}, shape: Shape): ClusterSize {
+function sizeOf(
+  {why, ...named}: Pick<ClusterSize, "id" | "title" | "profile"> & {why: string},
+  shape: Shape
+): ClusterSize {
   const {controlPlaneMachines, workers, machineDeployments} = shape;
   const parts = workers > 0 ? Math.max(1, Math.min(machineDeployments, workers)) : 0;
   const each = Array.from({length: parts}, (_, index) => Math.floor((workers + parts - 1 - index) / parts));
@@ -60,8 +67,8 @@ function sizeOf({why, ...named}: {id: string; title: string; why: string}, shape
     controlPlaneMachines,
     workers: each,
     values: [
-      ...(controlPlaneMachines ? [{name: "control plane: replicas", value: controlPlaneMachines, ...replicas}] : []),
-      ...each.map((value, index) => ({name: `MachineDeployment md-${index}: replicas`, value, ...replicas}))
+      ...(controlPlaneMachines ? [{name: "Control plane replicas", value: controlPlaneMachines, ...replicas}] : []),
+      ...each.map((value, index) => ({name: `MachineDeployment md-${index} replicas`, value, ...replicas}))
     ]
   };
 }

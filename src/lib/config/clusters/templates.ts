@@ -5,7 +5,7 @@ import type {Catalog} from "../../catalog/tables.js";
 import {appliesAt, hasReached} from "../../catalog/versions.js";
 import {managerOf} from "../../catalog/vocabulary.js";
 import {ruleRow} from "../../model/rows.js";
-import {formatNumber} from "../../text/format.js";
+import {formatCount, formatNumber} from "../../text/format.js";
 import {type ConfigFile, type ConfigValue, configFile} from "../config-file.js";
 import {type ConfigContext, type FleetContext, variable} from "../context.js";
 import {metricsLabels} from "../monitoring/prometheus.js";
@@ -82,7 +82,7 @@ export function clusterTemplates(context: FleetContext, sizes = templateSizes(co
 export function sharedFiles(context: FleetContext): ConfigFile[] {
   const {shared = []} = infrastructureOf(context) ?? {};
   if (!shared.length || !makesClusters(context)) return [];
-  const about = `What all clusters of a namespace need (${shared.map(({kind}) => kind).join(", ")}): fill it in and apply it there once, before the first of them.`;
+  const about = `Resources shared by all clusters in a namespace (${shared.map(({kind}) => kind).join(", ")}). Fill in the variables and apply this file once per namespace, before you create the first cluster.`;
   return [configFile({path: "clusters/shared.yaml", text: templateYaml(shared), about})];
 }
 
@@ -92,22 +92,22 @@ const CREDENTIALS = "clusters/credentials.yaml";
 export function withCredentials(templates: ConfigFile[], context: FleetContext, path = CREDENTIALS): ConfigFile[] {
   const {credentials} = infrastructureOf(context) ?? {};
   if (!credentials || !templates.length) return templates;
-  const about = `What the provider signs in with for a cluster, which needs it in its namespace: clusterctl generate yaml --from ${path} | kubectl -n NAMESPACE apply -f -. Commit it as it is, and never filled in.`;
+  const about = `Provider credentials for a workload cluster. Never commit this file with the values filled in. Apply it to the cluster's namespace: clusterctl generate yaml --from ${path} | kubectl -n NAMESPACE apply -f -.`;
   return [...templates, configFile({path, text: templateYaml([credentials]), about})];
 }
 
 export const credentialsNote = ({credentials}: Pick<Infrastructure, "credentials">) =>
-  credentials ? ` Its credentials are in ${CREDENTIALS}.` : "";
+  credentials ? ` The credentials are in ${CREDENTIALS}.` : "";
 
 function aboutOf({api, infrastructure}: ClusterContext, size: ClusterSize, context: FleetContext): string {
   const machines = size.workers.reduce((sum, count) => sum + count, size.controlPlaneMachines);
   const hosted = size.controlPlaneMachines
     ? ""
-    : " Its control plane is that of a provider such as Kamaji: CONTROL_PLANE_KIND is its kind in controlplane.cluster.x-k8s.io (KamajiControlPlane), whose object you add.";
+    : " The cluster requires a control plane provider such as Kamaji. Set CONTROL_PLANE_KIND to that provider's kind in controlplane.cluster.x-k8s.io (such as KamajiControlPlane), and add the control plane object yourself.";
   const older = upstreamOf(size, context)
-    ? ` It stays for clusters that were made of it: new ones come from ${UPSTREAM}/template-${size.id}.yaml, by the template that the provider ships.`
+    ? ` Use this template only for clusters that were already created from it. For new clusters, use ${UPSTREAM}/template-${size.id}.yaml, which is based on the provider's template.`
     : "";
-  return `${size.title} of ${machines} ${machines === 1 ? "machine" : "machines"} for Cluster API ${context.versions.capi} (${api}): clusterctl generate yaml --from it.${older} Its first lines say what it needs beside its machines.${credentialsNote(infrastructure)} ${infrastructure.note}${hosted}`;
+  return `Template for ${size.title} (${formatCount(machines, "machines")}). It targets Cluster API ${context.versions.capi} (${api}).${older} Render this file with clusterctl generate yaml --from FILE. The comments before the first object list the required add-ons.${credentialsNote(infrastructure)} ${infrastructure.note}${hosted}`;
 }
 
 function clusterObjects({make, healthCheck}: ClusterContext, {controlPlaneMachines, workers}: ClusterSize): object[] {
@@ -204,7 +204,7 @@ function diskValue({disk}: Infrastructure, {catalog}: FleetContext): ConfigValue
   if (!disk) return [];
   const {value, why, source} = systemDisk(catalog);
   const isDefault = value === disk.default;
-  return [{name: `${disk.field} in GB`, component: "cluster", value, default: disk.default, isDefault, why, source}];
+  return [{name: `${disk.field} (GB)`, component: "cluster", value, default: disk.default, isDefault, why, source}];
 }
 
 const exportsOf = (variables: Readonly<Record<string, string>>) =>
@@ -221,7 +221,7 @@ export function upstreamFiles(context: FleetContext, sizes = templateSizes(conte
       ...upstream.leftOut.map((target) => ({target, patch: patchText({$patch: "delete"})})),
       ...[...byTarget([...plannedChanges(size, makers, context), ...upstream.changes]), ...changes].map(patchOf)
     ];
-    const about = `${size.title} by the provider's template, which build.sh puts beside it. Run that again after a change.`;
+    const about = `Patches the provider's template for ${size.title}. The script build.sh downloads the template to this directory. Rerun build.sh after any change.`;
     const fields = {resources: ["template.yaml", "health-checks.yaml"], patches};
     const files = [
       scriptFile("clusters/upstream/build.sh", context, {places}),
@@ -237,7 +237,7 @@ export function upstreamVariables(context: FleetContext): ConfigFile[] {
   if (!upstream) return [];
   const text = ["# shellcheck shell=bash disable=SC2016", ...exportsOf(upstream.variables), ""].join("\n");
   const about =
-    "Values for the provider's template, which build.sh reads. What the template asks for beside them stays a variable of each cluster; give it a value here if all clusters share it. Once you edit this file, headroom config keeps it.";
+    "Values that build.sh substitutes into the provider's template. All other template variables are set per cluster. If a value is the same for all clusters, you can add it here. After you edit this file, headroom config no longer overwrites it.";
   return [configFile({path: `${UPSTREAM}/variables.sh`, text, about})];
 }
 
@@ -283,7 +283,7 @@ function healthChecks({id, title, controlPlaneMachines, workers}: ClusterSize, m
       ...makers.healthCheck(`${name}-control-plane`, {matchLabels: {[key]: ""}}, controlPlaneMachines),
       ...makers.healthCheck(`${name}-workers`, {matchExpressions: [{key, operator: "DoesNotExist"}]}, workers[0] ?? 0)
     ]),
-    about: `${title}: when its machines are replaced.`,
+    about: `MachineHealthChecks that replace unhealthy machines in ${title}.`,
     values: makers.values
   });
 }

@@ -36,7 +36,7 @@ export function kustomizeFiles(context: ConfigContext): ConfigFile[] {
     configFile({
       path: "controllers/README.md",
       text: filledText(fileIn(context.tables.scripts, "readme/controllers.md"), places),
-      about: "How to apply the patches, what is the default already, and what is not generated."
+      about: "How to apply the patches, which settings keep their defaults and what is not generated."
     })
   ];
 }
@@ -84,7 +84,7 @@ function installPlaces(managers: readonly TunedManager[], context: ConfigContext
       ...managers.flatMap(({row}) =>
         row.shardable
           ? []
-          : [`${row.deployment} cannot be sharded: ${row.inShards}. One instance of it serves all shards.`]
+          : [`${row.deployment} cannot be sharded: ${row.inShards}. A single instance serves all shards.`]
       ),
       ...managers.flatMap(({row}) => (row.shardable && row.inShards ? [`${row.deployment}: ${row.inShards}.`] : []))
     ]
@@ -95,7 +95,7 @@ function installPlaces(managers: readonly TunedManager[], context: ConfigContext
 const HOST_OPERATOR = "https://github.com/metal3-io/baremetal-operator/config";
 
 const argumentLine = ({variable: name, called, version}: ReturnType<typeof productsOf>[number], index: number) =>
-  `${name}=\${${index + 1}:?"the version of ${called}: ${version}, or a newer patch"}`;
+  `${name}=\${${index + 1}:?"pass the version of ${called}: ${version} or a later patch release"}`;
 
 const quotedName = ({manager, name}: Installed) => (manager ? `"${name}:$${versionVariable(manager)}"` : name);
 
@@ -106,14 +106,12 @@ function describe({row, settings: flags, environment}: TunedManager): string {
   const settings = [...flags, ...environment];
   const changed = changedOf(settings).map(({name, value}) => `\`${name}=${value}\``);
   const left = settings.filter(({isDefault}) => isDefault).map(({name, value}) => `\`${name}\` (${value})`);
-  const set = changed.length ? `sets ${changed.join(", ")}` : "sets no flag";
-  return `- ${row.deployment} ${set}${left.length ? `; the default already: ${left.join(", ")}` : ""}.`;
+  const set = changed.length ? `Sets ${changed.join(", ")}.` : "No flags are changed.";
+  return `- ${row.deployment}: ${set}${left.length ? ` Left at the default: ${left.join(", ")}.` : ""}`;
 }
 
 const besideLines = ({row: {deployment, note, singletons}}: TunedManager) =>
-  note && singletons.length
-    ? [`- ${deployment}: ${note.charAt(0).toLowerCase()}${note.slice(1)}, which is left as it is.`]
-    : [];
+  note && singletons.length ? [`- ${deployment}: ${note}. Bundled components are not patched.`] : [];
 
 const CREDENTIALS = "controllers/credentials.yaml";
 
@@ -187,7 +185,7 @@ export function operatorProviders(context: ConfigContext): ConfigFile {
   const secret = {name: `${context.plan.scenario.provider}-variables`, namespace: login?.row.namespace};
   const values = [...(own?.variables ?? []), ...(own?.others ?? [])].map((one) => `--from-literal=${one}="$${one}"`);
   const variables = login
-    ? ` What ${login.row.deployment} signs in with lies in a Secret of the cluster, and never in Git: kubectl -n ${secret.namespace} create secret generic ${secret.name} ${values.join(" ")}.`
+    ? ` Store the credentials for ${login.row.deployment} in a Secret, and never commit them to Git: kubectl -n ${secret.namespace} create secret generic ${secret.name} ${values.join(" ")}.`
     : "";
   const namespaces = [...new Set(all.map(({namespace}) => namespace))].map((name) => ({name, labels: undefined}));
   const providers = all.flatMap(({manager, ...one}) =>
@@ -202,7 +200,7 @@ export function operatorProviders(context: ConfigContext): ConfigFile {
   return configFile({
     path: "operator/providers.yaml",
     text: templateYaml([...objectsOf(context.tables, "namespaces", {namespaces}), ...providers]),
-    about: `The same managers for the Cluster API operator, in place of controllers/. Install the operator and cert-manager by their charts. Put the newest patch versions in.${variables}${resourceController(managers, context) ? " CAPO does not start without the OpenStack Resource Controller: controllers/README.md says how to install it." : ""}`,
+    about: `Installs the controllers with the Cluster API Operator, as an alternative to controllers/. First install the operator and cert-manager from their Helm charts, and fill in the latest patch versions.${variables}${resourceController(managers, context) ? " CAPO does not start without the OpenStack Resource Controller. To install it, see controllers/README.md." : ""}`,
     values: all.flatMap(({manager}) => (manager ? [...manager.settings, ...manager.resources] : []))
   });
 }

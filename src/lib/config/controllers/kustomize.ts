@@ -1,4 +1,5 @@
 import {factsNamed} from "../../catalog/vocabulary.js";
+import {formatList} from "../../text/format.js";
 import {type ConfigFile, type ConfigValue, configFile} from "../config-file.js";
 import {type ConfigContext, managerNamespace, nameSuffix, shardNamespace, shardNumbers} from "../context.js";
 import {argumentOf, changedOf, isKnown, setting} from "../flags.js";
@@ -65,7 +66,7 @@ export function patchFiles(managers: readonly TunedManager[], context: ConfigCon
 
 export function allManagers(managers: readonly TunedManager[], context: ConfigContext): ConfigFile {
   const folders = [...managers.map(folderOf), ...helpers(managers, context).map(() => BESIDE)];
-  const about = "All managers: kubectl apply -k controllers, after fetch-components.sh.";
+  const about = "Installs all controllers. Run fetch-components.sh first, then kubectl apply -k controllers.";
   return kustomization("controllers", {resources: [...new Set(folders)]}, about);
 }
 
@@ -76,13 +77,13 @@ function patchesOf(manager: TunedManager, context: ConfigContext): ConfigFile[] 
   const ofArguments = configFile({
     path: `${path}-arguments.yaml`,
     text: toYaml(argumentOperations(manager, changed)),
-    about: `Flags of ${row.deployment}, as a JSON patch: a merge would replace the arguments it is shipped with.`,
+    about: `Adds flags to ${row.deployment}. This is a JSON patch, because a merge patch would replace the existing arguments.`,
     values: settings
   });
   const ofResources = configFile({
     path: `${path}-resources.yaml`,
     text: mergeOf(manager, resources, context),
-    about: `Requests, limits and placement of ${row.deployment}, which is shipped as one pod.`,
+    about: `Sets requests, limits and pod placement for ${row.deployment}. The upstream manifest runs a single replica.`,
     values: [...(changed.length ? [] : settings), ...environment, ...resources]
   });
   return changed.length ? [ofArguments, ofResources] : [ofResources];
@@ -96,7 +97,7 @@ function folderKustomization(folder: string, all: readonly TunedManager[], conte
   const secret = signsIn(managers, context) && managerCredentials(context)?.secret.name;
   const resources = managers.map((manager) => fileOf(manifestsOf({manager, name: ""})));
   const patches = [...tuned, ...(secret ? [deletion("Secret", secret)] : [])];
-  const about = `Patches ${managers.map(({row}) => row.deployment).join(", ")} in the manifests that fetch-components.sh puts beside it.`;
+  const about = `Patches ${formatList(managers.map(({row}) => row.deployment))} in the manifests that fetch-components.sh downloads to this directory.`;
   return kustomization(`controllers/${folder}`, {resources, patches}, about);
 }
 
@@ -105,7 +106,8 @@ function besideKustomization(beside: readonly Installed[], managers: readonly Tu
   const theirs = beside.filter(({namespace}) => managers.some(({row}) => row.namespace === namespace));
   const patches = theirs.map(({namespace}) => deletion("Namespace", namespace));
   const resources = beside.map((one) => fileOf(manifestsOf(one)));
-  const about = "Providers that the clusters need beside the managers, as fetch-components.sh puts them here.";
+  const about =
+    "Additional providers that the clusters require. The script fetch-components.sh downloads them to this directory.";
   return kustomization(`controllers/${BESIDE}`, {resources, patches: patches.length ? patches : undefined}, about);
 }
 
@@ -155,10 +157,10 @@ function shardKustomization(shard: number, managers: readonly TunedManager[], co
 
 function shardSettings(shard: number, {component, version, row}: TunedManager, context: ConfigContext): ConfigValue[] {
   const flags = {
-    "--namespace": [shardNamespace(shard), "Takes one namespace, and cuts caches and watches to it"],
+    "--namespace": [shardNamespace(shard), "Restricts the shard's caches and watches to a single namespace"],
     "--skip-crd-migration-phases": [
       "StorageVersionMigration,CleanupManagedFields",
-      "Definitions are the webhook owner's, and so is the migration of stored objects"
+      "The webhook instance owns the CRDs and migrates stored objects"
     ]
   };
   return Object.entries(flags)
@@ -185,7 +187,7 @@ function webhookOwner(managers: readonly TunedManager[], context: ConfigContext)
     {target: targetOf(manager), patch: mergeOf(manager, resources, context)}
   ]);
   const about =
-    "The instance as shipped, with all definitions and webhooks. Its caches hold the objects of every shard.";
+    "The upstream controller instance, which owns all CRDs and serves the webhooks. It caches the objects of every shard.";
   const values = [...owners.map(({filter}) => filter), ...owners.flatMap(({resources}) => resources)];
   return kustomization("shards/webhook-owner", {resources: ["../../controllers/cluster-api"], patches}, about, values);
 }
@@ -194,8 +196,8 @@ function webhookOwner(managers: readonly TunedManager[], context: ConfigContext)
 function idle({component, version, row}: TunedManager, context: ConfigContext): ConfigValue {
   const hasFilter = isKnown(context.tables, component, "--watch-filter", version);
   const why = hasFilter
-    ? "Serves the webhooks of every namespace, which --namespace would hide from it, and reconciles nothing"
-    : "Reconciles nothing, as the namespace is empty; its webhooks read nothing but the object they are asked about";
+    ? "No object matches this filter, so the instance only serves webhooks. Using --namespace would hide other namespaces from the webhooks"
+    : "This namespace is empty, so the instance only serves webhooks. The webhooks read only the object in each request";
   const name = hasFilter ? "--watch-filter" : "--namespace";
   return setting(context, {component, name, value: NO_OBJECT, why, source: row.source});
 }

@@ -18,7 +18,8 @@ import {objectsOf} from "../yaml.js";
 function leaderSettings({component, version, row}: ShippedManager, context: ConfigContext): ConfigValue[] {
   const name = "--leader-elect";
   if (row.elects || !isKnown(context.tables, component, name, version)) return [];
-  const why = "Its manifest passes no such flag, and two pods that work at once make the same thing twice";
+  const why =
+    "The upstream manifest omits this flag. Without leader election, two active pods can create duplicate resources";
   return [setting(context, {component, name, value: true, why, source: row.source})];
 }
 
@@ -31,7 +32,8 @@ function cacheSettings(shipped: ShippedManager, context: ConfigContext): ConfigV
     .map((name) => {
       const given = defaultNumber(name, shipped, context);
       const scaled = scaledDefault(shipped, "--clustercache-concurrency", context) ?? given;
-      const why = scaled > given ? atLeast(String(given), scaled) : "The default: as high as the other concurrencies";
+      const why =
+        scaled > given ? atLeast(String(given), scaled) : "The default, which matches the other concurrency settings";
       return setting(context, {component, name, value: Math.max(given, scaled), why, source: "capi"});
     });
 }
@@ -43,7 +45,7 @@ function syncSettings(shipped: ShippedManager, context: ConfigContext): ConfigVa
   const {syncPeriodMin} = context.plan.scenario;
   const limit = syncLimit(shipped, context);
   if (limit) {
-    const why = `min(${syncPeriodMin}, ${limit.minutes}): ${limit.reason}`;
+    const why = `min(${syncPeriodMin}, ${limit.minutes}). ${limit.reason}`;
     return [setting(context, {component, name, value: `${limit.minutes}m`, why, source: limit.source})];
   }
   const restart = largestDemand(context).controllers.find(({id}) => id === shipped.manager)?.tunedRestartMinutes;
@@ -51,11 +53,11 @@ function syncSettings(shipped: ShippedManager, context: ConfigContext): ConfigVa
   const longest = inNumbers(() => ruleValue(context.catalog, "longest-sync-period"));
   if (catchUp > syncPeriodMin && longest > syncPeriodMin) {
     const times = configRule(context, "sync-period-restarts");
-    const why = `min(${longest}, ${times} × ${catchUp} minutes of a restart): it has to end before the next resync`;
+    const why = `min(${longest}, ${times} × ${catchUp}) minutes. The controller needs ${catchUp} minutes to catch up after a restart, and must finish before the next resync`;
     const value = `${Math.min(longest, times * catchUp)}m`;
     return [setting(context, {component, name, value, why, source: "headroom"})];
   }
-  const why = "The sync period of the scenario";
+  const why = "Matches the plan's sync period";
   const explain = "scenario.syncPeriodMin";
   return [setting(context, {component, name, value: `${syncPeriodMin}m`, why, source: "headroom", explain})];
 }
@@ -112,7 +114,7 @@ function enoughToCreate(needed: Workers, {component, reconciler, flag}: CapiDefa
   const makesMachines = countedBy(component, reconciler, context) === "machine" || flag === ONE_FOR_ALL;
   if (!makesMachines || atOnce <= needed.value) return needed;
   const formula = `max(${atOnce}, ${needed.formula})`;
-  return {value: atOnce, formula, why: `${formula}: as many as the machines that the provider creates at once`};
+  return {value: atOnce, formula, why: `${formula}. One worker per machine that the provider creates concurrently`};
 }
 
 function workersOf(id: string, given: number, shipped: ShippedManager, context: ConfigContext): Workers {
@@ -120,13 +122,14 @@ function workersOf(id: string, given: number, shipped: ShippedManager, context: 
   const reconciler = reconcilers.find((one) => one.id === id && one.manager === shipped.manager);
   const rate = reconciler?.perSecond ?? providerRate(id, shipped, context);
   if (rate === undefined) {
-    const why = `${given}, the default: the plan has no figure that asks for more`;
+    const why = `The default of ${given}. Nothing in the plan requires more`;
     return {value: given, formula: String(given), why};
   }
   const {value, formula} = workersAt(rate / instancesOf(shipped, context), given, context);
   const isPlans = reconciler && isPlansVersion(shipped, context) && value === reconciler.concurrency.likely;
   const path = `demand.managementClusters.${cluster}.reconcilers.${id}.concurrency.likely`;
-  return {value, formula, why: formula, explain: isPlans ? path : undefined};
+  const why = `${formula}. Reconciles per second × seconds per reconcile / target utilization, and at least the default`;
+  return {value, formula, why, explain: isPlans ? path : undefined};
 }
 
 /** One flag for all reconcilers should not be what keeps the maker of machines from its concurrent creations. */
@@ -136,7 +139,7 @@ function soleConcurrency(component: CapiComponent, name: string, given: number, 
     component,
     name,
     value: Math.max(given, atOnce),
-    why: `max(${given}, ${atOnce}): not below the default, and as many as ${factsNamed(component)?.maker?.name ?? "the provider"} creates at once`,
+    why: `max(${given}, ${atOnce}). The number of machines that ${factsNamed(component)?.maker?.name ?? "the provider"} creates concurrently, and at least the default`,
     source: "headroom"
   });
 }
@@ -158,7 +161,7 @@ function rateSettings(shipped: ShippedManager, context: ConfigContext): ConfigVa
       component,
       name: BURST,
       value: Math.max(times, 2 * rate.value),
-      why: `max(${times}, 2 × ${rate.value}): not below the default, and twice the calls a second`,
+      why: `max(${times}, 2 × ${rate.value}). Twice the QPS limit, and at least the default`,
       source: "headroom"
     })
   ];
@@ -173,18 +176,19 @@ function rateOf(shipped: ShippedManager, context: ConfigContext) {
   const needed = qpsFor.apply(given, calls, share);
   const scaled = scaledDefault(shipped, QPS, context);
   const value = Math.max(needed, scaled ?? 0);
-  const why = qpsFor.write(String(given), sixDigits(calls), String(share));
+  const formula = qpsFor.write(String(given), sixDigits(calls), String(share));
+  const why = `${formula}. Requests per second / target utilization, and at least the default`;
   const isPlans = isPlansVersion(shipped, context) && value === controller?.tunedQps;
   return {
     value,
-    why: scaled !== undefined && scaled > needed ? atLeast(why, scaled) : why,
+    why: scaled !== undefined && scaled > needed ? atLeast(formula, scaled) : why,
     explain: isPlans ? `demand.managementClusters.${cluster}.controllers.${shipped.manager}.tunedQps` : undefined
   };
 }
 
 /** Says that a scale-tested default of a newer version is above what a formula gives. */
 const atLeast = (why: string, scaled: number) =>
-  `max(${scaled}, ${why}): from the medium tier on at least ${scaled}, the default of newer versions, which their scale tests led to`;
+  `max(${scaled}, ${why}). Newer versions raised the default to ${scaled} after scale tests, so that is the minimum for the Medium scale tier and above`;
 
 function workersAt(rate: number, given: number, context: ConfigContext) {
   const seconds = constantRowOf("seconds-per-reconcile", context.catalog).likely;
@@ -210,9 +214,12 @@ function hostWorkers(shipped: ShippedManager, context: ConfigContext) {
   const perSecond = largestDemand(context).machines / configRule(context, "bmo-poll-seconds");
   const {value, formula} = workersAt(perSecond / instancesOf(shipped, context), 0, context);
   const [fewest, most] = [configRule(context, "bmo-fewest-workers"), configRule(context, "bmo-default-workers")];
-  if (value <= fewest) return {value: 0, why: `0, the default, which is at least ${fewest}: ${formula} would do`};
+  if (value <= fewest) {
+    const why = `0 selects the default of at least ${fewest} workers. The plan requires only ${formula}`;
+    return {value: 0, why};
+  }
   const limit = hostsAtOnce(context) - 1;
-  const why = `min(${limit}, max(${most}, ${formula})): not below the most that the default can be, on a node with ${most} CPUs, and fewer than the hosts that Ironic works on at once`;
+  const why = `min(${limit}, max(${most}, ${formula})). At least the highest possible default (on a node with ${most} CPUs), but fewer than the number of hosts that Ironic provisions concurrently`;
   return {value: Math.min(limit, Math.max(most, value)), why};
 }
 
@@ -242,7 +249,7 @@ function createdAtOnce({plan, catalog}: Pick<ConfigContext, "plan" | "catalog">)
 /** Environment variables of a manager; only the Bare Metal Operator has one that scales it and no flag for it. */
 function environmentSettings({component}: ShippedManager, context: ConfigContext): ConfigValue[] {
   if (component !== "bmo") return [];
-  const why = `As many machines as the plan has created at once (${createdAtOnce(context)}), never below the default. Ironic has to keep up: watch how long it answers before you raise it`;
+  const why = `The number of machines that the plan provisions concurrently (${createdAtOnce(context)}), and at least the default. Ironic must keep up, so check its response times before you raise this limit`;
   return [setting(context, {component, name: LIMIT, value: hostsAtOnce(context), why, source: "bmo"})];
 }
 
@@ -263,12 +270,12 @@ export function missingFlags(shipped: ShippedManager, context: ConfigContext): s
   const {component, version, row} = shipped;
   const has = (name: string) => isKnown(context.tables, component, name, version);
   const takesNone = (what: string, instead: string) =>
-    `- ${row.deployment} ${version} takes no flag for ${what}: ${instead}.`;
+    `- ${row.deployment} ${version} has no flag for ${what}: ${instead}.`;
   return [
-    ...(has("--kube-api-qps") ? [] : [takesNone("calls a second", missingRate(shipped, context))]),
+    ...(has("--kube-api-qps") ? [] : [takesNone("the API rate limit", missingRate(shipped, context))]),
     ...(has("--sync-period") ? [] : [takesNone("the sync period", periodOf(shipped, context))]),
     ...(component === "bmo" && !has("--controller-concurrency")
-      ? [takesNone("its workers", "the environment variable BMO_CONCURRENCY sets them")]
+      ? [takesNone("concurrency", "use the BMO_CONCURRENCY environment variable")]
       : [])
   ];
 }
@@ -276,14 +283,14 @@ export function missingFlags(shipped: ShippedManager, context: ConfigContext): s
 function missingRate({component, version}: ShippedManager, {catalog}: ConfigContext): string {
   const rate = capiDefault(catalog, component, "qps", version);
   return rate == null
-    ? "nothing limits its client, and the API server alone shares out its seats"
-    : `${rate} are fixed`;
+    ? "its requests are throttled only by API Priority and Fairness"
+    : `the limit is fixed at ${rate} QPS`;
 }
 
 function periodOf({component, version}: ShippedManager, context: ConfigContext): string {
-  if (component === "bmo") return `it looks at each host every ${configRule(context, "bmo-poll-seconds")} s by itself`;
+  if (component === "bmo") return `it polls each host every ${configRule(context, "bmo-poll-seconds")} seconds`;
   const minutes = capiDefault(context.catalog, component, "sync-period-min", version);
-  return minutes == null ? "that of controller-runtime counts" : `${minutes} min are fixed`;
+  return minutes == null ? "the controller-runtime default applies" : `the period is fixed at ${minutes} minutes`;
 }
 
 type Tuned = Pick<ShippedManager, "row" | "component"> & {readonly settings: readonly ConfigValue[]};
@@ -337,16 +344,17 @@ function settingsOf(kind: Kind, shipped: ShippedManager, context: ConfigContext,
   const {key, unit, figure} = kind;
   const {request, limit, whyRequest, whyLimit, isWholeNode} = amountsOf(kind, manager, context, instances);
   const path = `demand.managementClusters.${largestDemand(context).id}.controllers`;
-  const share = instances > 1 ? `, in one of ${instances} shards` : "";
+  const share = instances > 1 ? ` per shard (${instances} shards)` : "";
   const make = (end: "requests" | "limits", amount: number, why: string, level: Level) => {
     const from = demandOf(manager, figure, level, context);
-    const ofNode = isWholeNode && end === "limits" ? "; no more than its node has" : "";
+    const ofNode = isWholeNode && end === "limits" ? ". Capped at the node's capacity" : "";
+    const basis = end === "requests" ? "Covers the expected load" : "Covers the high load estimate";
     return setting(context, {
       component: "deployment",
       of: row.deployment,
       name: `spec.template.spec.containers.resources.${end}.${key}`,
       value: `${amount}${unit}`,
-      why: `${why}, up to a multiple of ${configRule(context, kind.step)} ${unit}${share}${ofNode}${lentBy(from?.id, component)}`,
+      why: `${why}, rounded up to a multiple of ${configRule(context, kind.step)}${unit}. ${basis}${share}${ofNode}${lentBy(from?.id, component)}`,
       source: "headroom",
       explain: `${path}.${from?.id}.${figure}.${level}`
     });
@@ -373,9 +381,9 @@ function demandOf(manager: Manager, figure: Kind["figure"], level: Level, {plan}
 /** Where the figures of a provider come from that nobody measured. */
 function lentBy(from: Manager | undefined, component: CapiComponent): string {
   if (from === "core" && component !== "core")
-    return "; no more than the core manager, which took more at 1,000 clusters";
+    return ". Capped at the value for the core controller, which used more in a test with 1,000 clusters";
   const isMeasured = ["core", "kcp", "cabpk"].includes(component) || factsNamed(component)?.measured === "manager";
-  return isMeasured ? "" : "; an estimate: nobody measured it, so that CAPM3's figure is scaled by its objects";
+  return isMeasured ? "" : ". This controller has no benchmark, so the estimate is scaled from CAPM3 by object count";
 }
 
 /** A request that holds the likely demand of an instance, and a limit of which its high demand is a safe share. */
@@ -388,7 +396,7 @@ function amountsOf(kind: Kind, manager: Manager, context: ConfigContext, instanc
   const upTo = (amount: number) => Math.ceil(amount / step - 1e-9) * step;
   const request = upTo(Math.max(floor, at("likely")));
   const most = upTo(Math.max(times * request, at("high") / (share / 100)));
-  const whyMost = `max(${times} × ${request}, ${sixDigits(at("high"))} / ${share} %)`;
+  const whyMost = `max(${times} × ${request}, ${sixDigits(at("high"))} / ${share}%)`;
   const node = managerNode(context)[kind.size].plan * kind.times;
   return {
     request,
@@ -404,7 +412,7 @@ function managerNode({plan}: Pick<ConfigContext, "plan">): BillLine {
   const {largestManagementCluster: id} = plan.ladder;
   const lines = plan.bill.filter(({managementCluster}) => managementCluster === id);
   const line = controllersAt(lines)?.row ?? lines[0];
-  if (!line) throw new Error(`the bill has no nodes of ${id}`);
+  if (!line) throw new Error(`the BOM has no nodes for ${id}`);
   return line;
 }
 

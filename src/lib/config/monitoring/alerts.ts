@@ -5,6 +5,7 @@ import type {Metric} from "../../catalog/vocabulary.js";
 import {isMetricAvailable} from "../../plan/plan.js";
 import {rollout} from "../../rollout/rollout.js";
 import {withWindows} from "../../sizing/targets.js";
+import {lowerFirst} from "../../text/format.js";
 import {excludeForwardedSeries} from "../../text/promql.js";
 import {batchTimes} from "../clusters/creation.js";
 import {type ConfigFile, type ConfigValue, plannedValue} from "../config-file.js";
@@ -17,7 +18,7 @@ export function prometheusRule(context: FleetContext, isServed = (_expr: string)
   const needs = [...new Set(rules.map(({row}) => row.needs).filter(Boolean))].sort();
   const places = {
     managementCluster: context.plan.ladder.largestManagementCluster,
-    needs: needs.join("; ").toLowerCase(),
+    needs: needs.map((text) => lowerFirst(text).replace(/^A /, "a ")).join("; "),
     groups: [...group(rules, ({row}) => row.group)].map(([name, own]) => ({
       name: `headroom-${name}`,
       rules: own.map(groupRule)
@@ -50,8 +51,8 @@ function ruleOf(row: AlertRow, context: FleetContext) {
   const inTable = alertBoundOf(row.expr);
   const found = inTable === undefined ? undefined : thresholds[row.id]?.(context, inTable);
   const written = {
-    value: inTable ?? "fires when there is any",
-    why: `As in the table of alerts: ${row.section}`,
+    value: inTable ?? "any match",
+    why: `Same for every plan. Source section: ${row.section}`,
     source: row.source
   };
   return {
@@ -93,7 +94,7 @@ function inSeconds(metric: Metric): ThresholdOf {
     const target = targetOf(context, metric);
     if (!target) return undefined;
     const {role, value, source} = target;
-    const why = `The target of the plan, ${value} ms in seconds`;
+    const why = `The plan's target of ${value} ms, in seconds`;
     return {value: value / 1_000, why, source, explain: `targets.${role}.${metric}`};
   };
 }
@@ -101,7 +102,7 @@ function inSeconds(metric: Metric): ThresholdOf {
 function quotaShare(context: FleetContext): Threshold | undefined {
   const [quota, alarm] = [targetOf(context, "quota"), targetOf(context, "quota-alarm")];
   if (!quota || !alarm) return undefined;
-  const why = `The alarm of the plan by its quota, ${alarm.value} GiB / ${quota.value} GiB`;
+  const why = `The plan's alert threshold as a fraction of the etcd quota: ${alarm.value} GiB / ${quota.value} GiB`;
   return {value: alarm.value / quota.value, why, source: alarm.source, explain: `targets.${alarm.role}.quota-alarm`};
 }
 
@@ -109,7 +110,7 @@ function quotaShare(context: FleetContext): Threshold | undefined {
 function peerLatency(context: FleetContext, inTable: number): Threshold {
   const {rttMs} = context.plan.scenario;
   const times = configRule(context, "peer-rtt-times");
-  const why = `max(${inTable}, ${times} × ${rttMs} / 1000), by the round trip between members in the plan`;
+  const why = `max(${inTable}, ${times} × ${rttMs} / 1000) seconds. Based on the plan's RTT between etcd members`;
   return {value: Math.max(inTable, (times * rttMs) / 1_000), why, source: "S000", explain: "scenario.rttMs"};
 }
 
@@ -117,27 +118,27 @@ function peerLatency(context: FleetContext, inTable: number): Threshold {
 function queueDepth(context: FleetContext, inTable: number): Threshold {
   const concurrencies = largestDemand(context).reconcilers.map(({concurrency}) => Math.ceil(concurrency.likely));
   const most = Math.max(...concurrencies);
-  const why = `max(${inTable}, ${most}): never below what the plan reconciles at once`;
+  const why = `max(${inTable}, ${most}). At least the highest reconcile concurrency in the plan`;
   return {value: Math.max(inTable, most), why, source: "S001"};
 }
 
 /** Workers wait for the first machine of their control plane, so that two have to start one after the other. */
 function machineAge(context: FleetContext): Threshold {
-  return ageAfter(2, "the first machine of a control plane, then its workers", context);
+  return ageAfter(2, "the first control plane machine, then the workers", context);
 }
 
 /** Machines of a control plane join one by one, and workers beside its second. */
 function clusterAge(context: FleetContext): Threshold {
   const {classes, controlPlaneMachines} = context.plan.scenario;
   const counts = classes.length ? classes.map((each) => each.controlPlaneMachines) : [controlPlaneMachines];
-  const who = "the machines of a control plane one by one, with the workers beside its second";
+  const who = "control plane machines one at a time, with the workers in parallel after the first";
   return ageAfter(Math.max(2, ...counts), who, context);
 }
 
 /** A batch is created once, however many of a cluster's machines start one after the other. */
 function ageAfter(starts: number, who: string, context: FleetContext): Threshold {
   const {start, batch, source} = batchTimes(context);
-  const why = `ceil(${sixDigits(batch)} + ${starts} × ${start}) × 60: minutes in which the longest batch of the rollout is created, and in which a machine starts: ${who}`;
+  const why = `ceil(${sixDigits(batch)} + ${starts} × ${start}) × 60 seconds. The time to create the slowest rollout batch, plus ${starts} sequential machine startups (${who})`;
   return {value: Math.ceil(batch + starts * start) * 60, why, source};
 }
 
@@ -145,7 +146,7 @@ function ageAfter(starts: number, who: string, context: FleetContext): Threshold
 function largestBatch({plan, catalog}: FleetContext, inTable: number): Threshold {
   const sizes = rollout(plan, catalog).batches.phases.filter(({batches}) => batches > 0);
   const most = Math.max(...sizes.map(({size}) => size));
-  const why = `max(${inTable}, ${most}): the largest batch of the rollout is meant`;
+  const why = `max(${inTable}, ${most}). High enough that the largest rollout batch does not trigger the alert`;
   return {value: Math.max(inTable, most), why, source: "S001"};
 }
 
@@ -158,8 +159,8 @@ function objectsPerType(context: FleetContext): Threshold | undefined {
   const isOver = demand >= capacity;
   const value = isOver ? grown(demand, growth) : capacity;
   const why = isOver
-    ? `The plan itself is over the limit of ${sixDigits(capacity)}: ${growth} × its ${sixDigits(demand)} objects`
-    : "As many of a type as are advised, or as an API server held in a published measurement";
+    ? `The plan is already at or above the limit of ${sixDigits(capacity)}, so the threshold is ${growth} × the planned ${sixDigits(demand)} objects`
+    : "The recommended maximum per resource type, or the largest count in a published benchmark";
   return {value, why, source, explain: `limits.objects-per-type.${isOver ? "demand" : "capacity"}`};
 }
 
@@ -169,7 +170,7 @@ const grown = (count: number, growth: number) => Math.ceil(count * growth - 1e-9
 function series(context: FleetContext): Threshold {
   const {id, series: demand} = largestDemand(context);
   const growth = configRule(context, "alert-growth");
-  const why = `ceil(${growth} × ${sixDigits(demand.high)}), from the high estimate of the plan`;
+  const why = `ceil(${growth} × ${sixDigits(demand.high)}). Slightly above the plan's high estimate of the series count`;
   return {
     value: grown(demand.high, growth),
     why,

@@ -30,7 +30,7 @@ export function dashboardFile(context: FleetContext, isServed = (_expr: string) 
     text: `${JSON.stringify(filledIn(documents[0], {panels: filled}), null, 2)}\n`,
     about,
     values: served.flatMap((panel) =>
-      [boundOf(panel) ?? []].flat().map((one) => ({...one, name: `${panel.title}, red from`}))
+      [boundOf(panel) ?? []].flat().map((one) => ({...one, name: `${panel.title} (red threshold)`}))
     )
   });
 }

@@ -40,7 +40,7 @@ export function managementObjects(context: FleetContext): ConfigFile {
   const {text: dashboard, values} = dashboardFile(context, isServed);
   const places = {...context.versions, isExternal: hasOwnEtcd(context) && !installer};
   const about =
-    "Alerts, monitors and the dashboard, for every management cluster; the daily snapshot of its etcd, and the priority of Cluster API where its API server is busy.";
+    "Alerts, monitors and the dashboard for every management cluster. If the plan requires them, this file also contains the daily etcd snapshot job and API Priority and Fairness settings for Cluster API.";
   return joinedFile("management/objects.yaml", about, [
     ...forAnyPrometheus(own, isServed),
     ...(installer ? [] : forOwnPrometheus({...context, labels: {[OWN_PROMETHEUS]: "true"}})),

@@ -228,7 +228,7 @@ function rateOf(context: FleetContext) {
   const each = Math.ceil(series.high / clusters);
   const needed = each / scrapeSeconds / SAMPLES_A_REQUEST;
   const value = Math.max(LEAST_A_SECOND, Math.ceil(HEADROOM * needed));
-  const why = `max(${LEAST_A_SECOND}, ${HEADROOM} × ${each} / ${scrapeSeconds} / ${SAMPLES_A_REQUEST}): requests a second of one cluster, by its series`;
+  const why = `max(${LEAST_A_SECOND}, ${HEADROOM} × ${each} / ${scrapeSeconds} / ${SAMPLES_A_REQUEST}). Requests per second per cluster, based on its series count`;
   return plannedValue({name: "limit_req", component: "prometheus", value, why, source: "headroom"});
 }
 

@@ -13,7 +13,7 @@ import {prometheusPods} from "./prometheus.js";
 export function thanosFiles(context: FleetContext): ConfigFile[] {
   if (!usesThanos(context.plan)) return [];
   const about =
-    "Queries, store gateways and the compactor, once for the fleet, in the management cluster that keeps the metrics of all. The sidecar addresses are THANOS_SIDECARS_* in values.sh. Run kubectl apply --server-side -f thanos.yaml.";
+    "Thanos Query, Store Gateway and Compactor for the whole fleet. Set the sidecar addresses with THANOS_SIDECARS_* in values.sh. Apply this file only to the management cluster that hosts the centralized metrics: kubectl apply --server-side -f thanos.yaml.";
   return [
     joinedFile("thanos.yaml", about, fleetParts(context)),
     scriptFile("metrics.sh", context, {places: {api: clusterApi(context).version}}),

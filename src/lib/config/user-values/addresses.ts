@@ -43,7 +43,7 @@ export function listAddressSettings(paths: readonly string[], context: FleetCont
 
 const gitRepository: AddressSetting = {
   name: GIT_REPOSITORY_URL,
-  description: "URL of the Git repository that Argo CD syncs this folder from",
+  description: "URL of the Git repository that Argo CD syncs this directory from",
   example: "https://github.com/acme/fleet.git",
   format: /^\S+:\S+$/,
   count: 1,
@@ -58,7 +58,7 @@ const gitRepository: AddressSetting = {
 function etcdEndpoints(context: FleetContext): AddressSetting {
   return {
     name: ETCD_ENDPOINTS,
-    description: "Client URLs of the external etcd members, for kubeadm",
+    description: "External etcd client URLs for kubeadm",
     example: "https://10.0.0.1:2379 https://10.0.0.2:2379 https://10.0.0.3:2379",
     format: /^https?:\/\/\S+$/,
     count: countEtcdMembers(context.plan.ladder.largestManagementCluster, context),
@@ -70,7 +70,7 @@ function etcdEndpoints(context: FleetContext): AddressSetting {
 function etcdTargets({id, path}: Site, context: FleetContext): AddressSetting {
   return {
     name: etcdTargetsVariable(id),
-    description: `Metrics addresses of the etcd members of ${id}`,
+    description: `Metrics addresses of the etcd members in ${id}`,
     example: "10.0.0.1:2381 10.0.0.2:2381 10.0.0.3:2381",
     format: HOST_AND_PORT,
     count: countEtcdMembers(id, context),
@@ -82,7 +82,7 @@ function etcdTargets({id, path}: Site, context: FleetContext): AddressSetting {
 function thanosSidecars({id}: Site, context: FleetContext): AddressSetting {
   return {
     name: sidecarsVariable(id),
-    description: `Load balancer addresses of the thanos-sidecar-* Services of ${id}`,
+    description: `Load balancer addresses of the thanos-sidecar-* Services in ${id}`,
     example: "10.0.1.1:10901 10.0.1.2:10901",
     format: HOST_AND_PORT,
     count: prometheusPods(context).length,

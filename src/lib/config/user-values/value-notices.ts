@@ -23,7 +23,7 @@ export function reportMigration(
 
   const notices: ConfigNotice[] = [];
   if (names.length) {
-    const message = `The new ${VALUES_FILE} keeps your values for ${formatList(names)}. Edit them there from now on.`;
+    const message = `Your values for ${formatList(names)} were copied to the new file ${VALUES_FILE}. Edit them there from now on.`;
     notices.push({level: "note", code: "values-migrated", message});
   }
   if (secrets.length) {
@@ -35,7 +35,7 @@ export function reportMigration(
 
 export function reportEdits(edits: readonly Assignment[]): ConfigNotice[] {
   if (!edits.length) return [];
-  const message = `variables.sh keeps your values for ${formatList(uniqueNames(edits))}. Move them to ${VALUES_FILE}.`;
+  const message = `Your values for ${formatList(uniqueNames(edits))} were preserved in variables.sh. Move them to ${VALUES_FILE}.`;
   return [{level: "note", code: "values-misplaced", message}];
 }
 
@@ -64,7 +64,7 @@ export function reportMissingAddresses(
   return missing.map(({name, description, example}) => ({
     level: "warning",
     code: "address-missing",
-    message: `${description}: set ${name} in ${VALUES_FILE}, then run this command with --force. Example: ${name}='${example}'`
+    message: `${description}: set ${name} in ${VALUES_FILE}, then rerun this command with --force. Example: ${name}='${example}'`
   }));
 }
 
@@ -75,12 +75,13 @@ export function reportAddressCounts(
   return settings.flatMap(({name, count}): ConfigNotice[] => {
     const given = addresses.get(name)?.length ?? count;
     if (given === count) return [];
-    const message = `The address count of ${name} is ${given}, but this plan needs ${count}. Update it in ${VALUES_FILE}.`;
+    const addressCount = `${given} ${given === 1 ? "address" : "addresses"}`;
+    const message = `${name} lists ${addressCount}, but this plan needs ${count}. Update it in ${VALUES_FILE}.`;
     return [{level: "warning", code: "address-count", message}];
   });
 }
 
 export function reportKeptFile(path: string): ConfigNotice {
-  const message = `${path} is kept because it has your changes. To regenerate it, delete it and use --force.`;
+  const message = `${path} was not overwritten because you edited it. To regenerate it, delete it and rerun with --force.`;
   return {level: "note", code: "file-kept", message};
 }

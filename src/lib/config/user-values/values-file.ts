@@ -15,7 +15,7 @@ const HEADER = [
 ];
 
 const ADDRESS_HEADER = [
-  "# Headroom writes the following addresses into manifests. Separate several addresses with spaces.",
+  "# Headroom writes the following addresses into manifests. Separate multiple addresses with spaces.",
   "# After a change, run the same headroom config command again with --force."
 ];
 
