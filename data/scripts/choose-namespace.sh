@@ -1,4 +1,5 @@
-# Into the namespace that has it, or else the one with the fewest clusters: each holds a limited number of objects.
+# Each namespace supports a limited number of objects. Use the namespace that already contains this cluster, or else the
+# namespace with the fewest clusters.
 namespace=
 fewest=
 for one in "${namespaces[@]}"; do

@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# Makes a workload cluster, and waits until it is available: ./cluster.sh NAME [SIZE].
+# Creates a workload cluster and waits until it is available. Usage: ./cluster.sh NAME [SIZE]
 #
-# What differs by cluster comes from the environment, such as CONTROL_PLANE_ENDPOINT_HOST, an address that nothing else has.
-# OUT=FILE writes the cluster there, for Git to bring it.
+# Export per-cluster values first. For example, set CONTROL_PLANE_ENDPOINT_HOST to an unused IP address.
+# For GitOps, set OUT=FILE to write the manifest to a file instead of applying it.
 set -euo pipefail
 cd "$(dirname "$0")"
-export CLUSTER_NAME=${1:?"the name of the cluster"}
+export CLUSTER_NAME=${1:?"missing cluster name. Usage: ./cluster.sh NAME [SIZE]"}
 # shellcheck source=variables.sh
 . ./variables.sh
 
 kubectl=${KUBECTL:-kubectl}
 clusterctl=${CLUSTERCTL:-clusterctl}
 apply=("$kubectl" apply --server-side --force-conflicts -f -)
-((if optional)) # Fields that may stay empty go then: an API server refuses them.
+((if optional)) # Remove empty optional fields, because the API server rejects them.
 deliver() { ((if optional: sed -E '/^ *(((optional))): ""$/d' | ))if [[ -n ${OUT:-} ]]; then cat >"$OUT"; else "${apply[@]}"; fi; }
 ((size))
 
@@ -23,7 +23,7 @@ deliver() { ((if optional: sed -E '/^ *(((optional))): ""$/d' | ))if [[ -n ${OUT
 ((if roomInOne))   echo "((noRoom))" >&2
 ((if roomInOne))   exit 1
 ((if roomInOne)) fi
-echo "$CLUSTER_NAME, with $control_planes control-plane machines and $workers workers, in the namespace $namespace"
+echo "Cluster $CLUSTER_NAME in namespace $namespace (control plane machines: $control_planes, workers: $workers)"
 
 ((beforeCluster))
 ((if sendsMetrics)) ./metrics.sh "$namespace" "$CLUSTER_NAME"
@@ -40,7 +40,7 @@ by_template() {
 ((if !flavor)) by_template
 ((if flavor)) if ((control_planes > 0)); then
 ((if flavor))   by_template
-((if flavor)) else # the cloud runs the control plane, and the provider has a template for that
+((if flavor)) else # managed control plane: use the provider's template for it
 ((if flavor))   "$clusterctl" generate cluster "$CLUSTER_NAME" --infrastructure "$provider:$provider_version" --flavor ((flavor)) \
 ((if flavor))     --kubernetes-version "$KUBERNETES_VERSION" --worker-machine-count "((poolMachines))" --target-namespace "$namespace" |
 ((if flavorEdit))     ((flavorEdit)) |
@@ -48,4 +48,4 @@ by_template() {
 ((if flavor)) fi
 if [[ -n ${OUT:-} ]]; then exit; fi
 "$kubectl" -n "$namespace" wait "cluster.cluster.x-k8s.io/$CLUSTER_NAME" --for="condition=$available" --timeout="$timeout"
-echo "Its kubeconfig: $clusterctl -n $namespace get kubeconfig $CLUSTER_NAME"
+echo "To get the kubeconfig, run: $clusterctl -n $namespace get kubeconfig $CLUSTER_NAME"

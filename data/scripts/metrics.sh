@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Lets the management cluster of the current context keep metrics for the fleet: up.sh runs it, and it can run again.
-# ./metrics.sh NAMESPACE CLUSTER gives one cluster its certificate, as cluster.sh does.
+# Sets up centralized metrics on the management cluster in the current context. The script is safe to rerun, and up.sh
+# runs it for you. To issue the client certificate for one cluster, cluster.sh runs ./metrics.sh NAMESPACE CLUSTER.
 #
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -11,7 +11,8 @@ kubectl=${KUBECTL:-kubectl}
 apply=("$kubectl" apply --server-side --force-conflicts)
 monitoring=("$kubectl" -n monitoring)
 
-# certify NAMESPACE CLUSTER: a certificate of its name, and a set that brings it to that cluster alone
+# certify NAMESPACE CLUSTER: issues a client certificate, and creates a ClusterResourceSet that delivers it to that
+# cluster only.
 certify() {
   local name=metrics-of-$2 key
   "${apply[@]}" -f - <<END
@@ -45,12 +46,12 @@ spec: {strategy: Reconcile, clusterSelector: {matchLabels: {metrics-of: "$2"}}, 
 END
 }
 if (($# == 2)); then
-  if "${monitoring[@]}" get issuer metrics-writers >/dev/null 2>&1; then certify "$@"; fi # a cluster of kind keeps no metrics
+  if "${monitoring[@]}" get issuer metrics-writers >/dev/null 2>&1; then certify "$@"; fi # a kind cluster does not store metrics
   exit
 fi
 
-# Two authorities for all management clusters: who may write metrics, as every workload cluster does, may read none.
-# Keep this folder: Git does not.
+# Reading and writing use separate certificate authorities, so that workload clusters can write metrics but cannot read
+# them. All management clusters share both authorities. Keep a copy of the secrets directory, which Git ignores.
 umask 077
 mkdir -p secrets
 echo '*' >secrets/.gitignore
@@ -68,12 +69,12 @@ authority writers metrics-writers-ca
 if [[ -e object-store/secret.yaml ]]; then envsubst <object-store/secret.yaml | "${apply[@]}" -f -; fi
 if [[ ! -e clusters/metrics-agent.yaml ]]; then exit; fi
 
-echo "A door for the metrics of workload clusters, and a key to it for each of them"
+echo "Setting up the remote write endpoint and a client certificate per workload cluster"
 "${apply[@]}" -f monitoring/remote-write.yaml
 "${monitoring[@]}" wait certificate remote-write --for=condition=Ready --timeout=5m
 if [[ -z ${METRICS_ENDPOINT:-} ]]; then
   if ! "${monitoring[@]}" wait service remote-write --for=jsonpath='{.status.loadBalancer.ingress}' --timeout=5m; then
-    echo "The Service remote-write gets no address. Install what gives out load balancers, or name one in METRICS_ENDPOINT." >&2
+    echo "The remote-write Service has no external address. Install a load balancer such as MetalLB, or set METRICS_ENDPOINT." >&2
     exit 1
   fi
   METRICS_ENDPOINT=$("${monitoring[@]}" get service remote-write \

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Makes the management cluster by Nutanix' own installer, with the sizes of the plan, and adds the alerts of the plan to its
-# Prometheus. Run it again after a change of the alerts: a cluster that is there is left as it is. Where the installer itself
-# breaks off, bring its work to an end by what it says, and then run this again.
+# Creates the management cluster with the NKP installer, using the planned node sizes. Also adds the plan's alerts to
+# NKP's Prometheus. Run the script again to update the alerts; it does not recreate an existing cluster. If the
+# installer fails, follow its instructions to finish the installation, then run this script again.
 #
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -18,22 +18,22 @@ lacks() {
   is_lacking=yes
 }
 for tool in "$nkp" "$kubectl"; do
-  command -v "$tool" >/dev/null || lacks "the program $tool"
+  command -v "$tool" >/dev/null || lacks "the $tool command"
 done
 if [[ ! -s $kubeconfig ]]; then
-  [[ -s $SSH_PUBLIC_KEY_FILE ]] || lacks "the public key $SSH_PUBLIC_KEY_FILE"
+  [[ -s $SSH_PUBLIC_KEY_FILE ]] || lacks "the SSH public key file $SSH_PUBLIC_KEY_FILE"
   login=$NUTANIX_USER:$NUTANIX_PASSWORD
   login=${login//\\/\\\\}
   if ! images=$(curl --silent --fail --max-time 20 --config - --get --data-urlencode "\$filter=name eq '$NKP_IMAGE'" \
     "https://$NUTANIX_ENDPOINT:9440/api/vmm/v4.0/content/images" <<<"user = \"${login//\"/\\\"}\"" 2>/dev/null); then
-    echo "Not checked, as Prism Central does not answer curl from here: the image of the machines."
+    echo "Skipped the node image check: the request to Prism Central failed."
   elif [[ $images != *'"extId"'* ]]; then
     lacks "the image $NKP_IMAGE in Prism Central"
   fi
 fi
 if [[ -n $is_lacking ]]; then exit 1; fi
 
-# The installer writes the kubeconfigs of administrators into this folder.
+# The installer writes admin kubeconfigs to this directory.
 umask 077
 grep -qsxF '*.conf*' .gitignore || printf '\n%s\n' '*.conf*' >>.gitignore
 if [[ ! -s $kubeconfig ]]; then
@@ -49,4 +49,4 @@ chmod 600 "$kubeconfig"
 export KUBECONFIG=$kubeconfig
 "${apply[@]}" -f management/objects.yaml
 ((snapshotTarget))
-echo "The management cluster is set up: export KUBECONFIG=$kubeconfig. Next: ./cluster.sh NAME"
+echo "The management cluster is set up. To use it, run: export KUBECONFIG=$kubeconfig. Next: ./cluster.sh NAME"

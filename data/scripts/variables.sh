@@ -1,4 +1,4 @@
-# The variables of all scripts and templates.
+# Variables for all scripts and templates.
 #
 # shellcheck shell=bash disable=SC1090,SC2034,SC2317
 
@@ -14,7 +14,7 @@ if [[ -e ${BASH_SOURCE[0]%variables.sh}values.sh ]]; then . "${BASH_SOURCE[0]%va
 ((if !ofInstaller)) providers=((providers))
 sites=((sites))
 namespaces=((namespaces))
-sizes=((sizes)) # each with its control-plane machines and workers
+sizes=((sizes)) # name, control plane machines, workers
 available=((available))
 timeout=((timeout))
 
@@ -24,6 +24,6 @@ for name in "${needed_here[@]}"; do
   if [[ -z ${!name} ]]; then empty+=" $name"; fi
 done
 if [[ -n $empty ]]; then
-  echo "Set in values.sh or the environment (see variables.sh):$empty" >&2
-  return 1 2>/dev/null || exit 1 # a shell that reads it stays
+  echo "Set these required variables in values.sh or the environment (see variables.sh):$empty" >&2
+  return 1 2>/dev/null || exit 1 # do not exit a shell that sources this file
 fi

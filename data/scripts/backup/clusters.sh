@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# Saves the objects of all clusters with their Secrets, for clusterctl move --from-directory. The clusters are paused
-# meanwhile: not during an upgrade. Where clusterctl refuses, it tries again for an hour, and ends with 1 if a namespace is
-# not saved. The last 14 backups of each namespace stay (KEEP).
+# Backs up the Cluster API objects and Secrets of all clusters. Do not run it during an upgrade, because it pauses the
+# clusters. If clusterctl fails, the script retries for an hour, then exits with status 1 if a namespace has no backup.
+# It keeps the last 14 backups per namespace (KEEP). Restore with clusterctl move --from-directory.
 #
 set -euo pipefail
 
-folder=${1:?"the folder to save the clusters to"}
-tries=${TRIES:-13} # with the pauses between them an hour
+folder=${1:?"missing backup directory. Usage: backup/clusters.sh DIRECTORY"}
+tries=${TRIES:-13} # one hour at the default pause
 pause=${PAUSE:-300} # in seconds
-keep=${KEEP:-14} # backups of each namespace
+keep=${KEEP:-14} # backups per namespace
 kubectl=${KUBECTL:-kubectl}
 left=("fleet-clusters")
-umask 077 # Secrets are among the objects
+umask 077 # the backup contains Secrets
 mkdir -p "$folder"
 echo '*' >"$folder/.gitignore"
 
@@ -20,7 +20,7 @@ paused_in() {
     sed -n 's/ true$//p'
 }
 
-# resume NAMESPACE: clusterctl pauses all clusters while it saves them, and leaves them so where it breaks off
+# resume NAMESPACE: unpauses the clusters. clusterctl pauses them during a backup and leaves them paused if it fails.
 resume() {
   local paused
   paused=$(paused_in "$1") || return 1
@@ -30,7 +30,8 @@ resume() {
       -p '{"spec":{"paused":null}}' <<<"$paused"
 }
 
-# Whose clusters clusterctl may have paused: it touches none where one was paused before.
+# The namespace in which clusterctl may have paused clusters. If a cluster was already paused, clusterctl changes
+# nothing.
 saving=
 stop_saving() {
   for ((again = 1; again <= tries; again++)); do
@@ -40,12 +41,12 @@ stop_saving() {
     fi
     sleep "$pause"
   done
-  echo "The clusters of $saving are still PAUSED, and nothing repairs them: backup/README.md says how they go on." >&2
+  echo "The clusters in $saving are still PAUSED and will not be repaired. To unpause them, see backup/README.md." >&2
   saving=
 }
 trap stop_saving EXIT
 
-# save NAMESPACE FOLDER: only a whole backup gets the name by which it is restored
+# save NAMESPACE DIRECTORY: backs up one namespace. The directory gets its final name only if the backup is complete.
 save() {
   local paused
   mkdir -p "$2.partial"
@@ -58,14 +59,14 @@ save() {
 
 for ((try = 1; try <= tries; try++)); do
   if ((try > 1)); then
-    echo "Not saved yet, for the reason above: ${left[*]}. Try $try of $tries follows in $pause s." >&2
+    echo "Backup failed for ${left[*]} (see the error above). Attempt $try of $tries starts in $pause seconds." >&2
     sleep "$pause"
   fi
   now=$folder/$(date -u +%Y%m%dT%H%M%SZ)
   refused=()
   for namespace in "${left[@]}"; do
     if save "$namespace" "$now/$namespace"; then
-      all=("$folder"/20*Z/"$namespace") # the oldest first
+      all=("$folder"/20*Z/"$namespace") # oldest first
       while ((${#all[@]} > keep)); do
         rm -r "${all[0]}"
         rmdir "$(dirname "${all[0]}")" 2>/dev/null || true
@@ -81,5 +82,5 @@ for ((try = 1; try <= tries; try++)); do
   rmdir "$now" 2>/dev/null || true
   left=("${refused[@]}")
 done
-echo "NO BACKUP of ${left[*]}: clusterctl says above what blocks it, and backup/README.md what to do." >&2
+echo "BACKUP FAILED for ${left[*]}. See the clusterctl error above, and backup/README.md for troubleshooting." >&2
 exit 1

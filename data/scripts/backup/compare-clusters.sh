@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Compares the machines that each cluster has by its objects with the nodes that it runs, and pauses the cluster where they
-# differ or its API server does not answer. For after a restore, while hold-managers.sh keeps the managers from working.
+# Compares each cluster's Machine objects with its running nodes. Pauses the cluster if they differ or its API server
+# does not respond. Run it after a restore, while hold-managers.sh keeps the controllers from reconciling.
 #
 set -euo pipefail
 shopt -s inherit_errexit
@@ -11,7 +11,7 @@ namespaces=(fleet-clusters)
 kubeconfig=$(mktemp)
 trap 'rm -f "$kubeconfig"' EXIT
 
-# The provider's ids of machines that have an object, those of machine pools too
+# Prints the provider IDs of the cluster's Machines and MachinePools.
 known() {
   local select=cluster.x-k8s.io/cluster-name=$2
   "$kubectl" -n "$1" get machines.cluster.x-k8s.io -l "$select" \
@@ -20,27 +20,27 @@ known() {
     -o jsonpath='{range .items[*].spec.providerIDList[*]}{@}{"\n"}{end}'
 }
 
-# The same of the nodes that the cluster runs
+# Prints the provider IDs of the cluster's running nodes.
 running() {
   "$kubectl" --kubeconfig="$kubeconfig" --request-timeout=10s get nodes \
     -o jsonpath='{range .items[*]}{.spec.providerID}{"\n"}{end}'
 }
 
-# Ends the script where the management cluster does not answer, which says nothing about this one.
+# Prints the differences. Exits if the management cluster does not respond, because the result would be meaningless.
 difference() {
   local objects nodes
   objects=$(known "$1" "$2" | sed '/^$/d' | sort -u)
   "$kubectl" -n "$1" get secret "$2-kubeconfig" --ignore-not-found -o jsonpath='{.data.value}' | base64 -d >"$kubeconfig"
   if [[ ! -s $kubeconfig ]]; then
-    echo "  has no kubeconfig"
+    echo "  no kubeconfig found"
     return
   fi
   if ! nodes=$(running | sed '/^$/d' | sort -u); then
-    echo "  its API server does not answer"
+    echo "  API server does not respond"
     return
   fi
-  comm -13 <(echo "$objects") <(echo "$nodes") | sed '/^$/d; s/^/  runs without an object: /'
-  comm -23 <(echo "$objects") <(echo "$nodes") | sed '/^$/d; s/^/  has an object but no node: /'
+  comm -13 <(echo "$objects") <(echo "$nodes") | sed '/^$/d; s/^/  node without a Machine: /'
+  comm -23 <(echo "$objects") <(echo "$nodes") | sed '/^$/d; s/^/  Machine without a node: /'
 }
 
 same=0
@@ -54,7 +54,7 @@ for namespace in "${namespaces[@]}"; do
     found=$(difference "$namespace" "$cluster")
     if [[ -z $found && $state == true ]]; then
       paused=$((paused + 1))
-      echo "$namespace/$cluster is still paused, though its nodes are those of its objects."
+      echo "$namespace/$cluster is still paused, although its nodes match its Machines."
       continue
     fi
     if [[ -z $found ]]; then
@@ -66,4 +66,4 @@ for namespace in "${namespaces[@]}"; do
     printf '%s/%s is paused:\n%s\n' "$namespace" "$cluster" "$found"
   done
 done
-echo "$same clusters are as their objects say, $paused are paused."
+echo "Clusters that match their objects: $same. Paused: $paused."

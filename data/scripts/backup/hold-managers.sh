@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# Keeps the managers of Cluster API from working on clusters: they run and serve their webhooks, but wait for a lease that
-# this script holds. Waits until the API server answers. With release it lets them work.
+# Keeps the Cluster API controllers from reconciling by holding their leader election leases. The controllers keep
+# running and serve their webhooks. The script waits until the API server responds. To resume the controllers, run it
+# with the argument "release".
 #
 set -euo pipefail
 
 kubectl=${KUBECTL:-kubectl}
-# The leases of the managers, as namespace/name
+# Controller leases, as namespace/name
 leases=(
   capi-system/controller-leader-election-capi
   capi-kubeadm-control-plane-system/kubeadm-control-plane-manager-leader-election-capi
@@ -14,7 +15,8 @@ leases=(
   caaph-system/controller-leader-election-caaph
 )
 
-# All in one call: after a restart managers wait for the lease of the one before them, which is 15 seconds by default.
+# Take all leases in one call. After a restart, a controller waits only until the old lease expires (15 seconds by
+# default).
 manifests() {
   for lease in "${leases[@]}"; do
     cat <<LEASE

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Labels to select clusters by. They assign no shard: only the namespace does.
+# Adds region, tier and owner labels to clusters. Labels do not assign a cluster to a shard; only its namespace does.
 #
-# Labels every Cluster of a namespace, or of all: ./label-clusters.sh REGION TIER OWNER [NAMESPACE]
+# Usage: ./label-clusters.sh REGION TIER OWNER [NAMESPACE]
+# Without NAMESPACE, the script labels the clusters in all namespaces.
 set -euo pipefail
 
-region=${1:?"the region"}
-tier=${2:?"the tier, such as production"}
-owner=${3:?"the owner, such as team-a"}
+region=${1:?"missing region, such as region-1"}
+tier=${2:?"missing tier, such as production"}
+owner=${3:?"missing owner, such as team-a"}
 scope=(--all-namespaces)
 if [[ -n ${4:-} ]]; then scope=(-n "$4"); fi
 

@@ -1,14 +1,15 @@
 #!/usr/bin/env bash
-# Fetches the manifests that the patches work on. Name the newest patch of each minor: flags are only known to exist there.
-# clusterctl takes the variables of the manifests, such as the address of the provider, from the environment.
+# Downloads the upstream controller manifests that the patches apply to. Specify the latest patch release of each minor
+# version, because the flags are verified only for that release. clusterctl reads manifest variables, such as the
+# provider address, from the environment.
 #
-# Fetches the manifests of the managers with clusterctl: ./fetch-components.sh ((versions))
+# Usage: ./fetch-components.sh ((versions))
 set -euo pipefail
 cd "$(dirname "$0")"
 
 ((arguments))
 export CLUSTER_TOPOLOGY=${CLUSTER_TOPOLOGY:-true}
-((if secrets)) # These manifests are for Git: what clusterctl would write into them is left out.
+((if secrets)) # These manifests are committed to Git, so keep clusterctl from writing credentials into them.
 ((if secrets)) export ((secrets))
 
 ((fetched))

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Installs cert-manager, the providers and the inventory by which clusterctl upgrades them, then runs patch-controllers.sh.
-# clusterctl takes the variables of the provider, such as its credentials, from the environment.
+# Installs Cluster API in the current context and tunes it with patch-controllers.sh. The installation includes
+# cert-manager, the providers, and the inventory that clusterctl needs for upgrades. clusterctl reads provider
+# variables, such as credentials, from the environment.
 #
-# Installs Cluster API in the current context and tunes it: ./install.sh ((clusterctlVersions))
-# Where it breaks off, run it again: it goes on with what is missing.
+# Usage: ./install.sh ((clusterctlVersions))
+# If the script is interrupted, run it again. It completes any missing steps.
 set -euo pipefail
 cd "$(dirname "$0")"
 
@@ -12,7 +13,7 @@ kubectl=${KUBECTL:-kubectl}
 export CLUSTER_TOPOLOGY=${CLUSTER_TOPOLOGY:-true}
 
 ((if hostOperator)) if ! "$kubectl" -n ((hostNamespace)) get deployment ((hostDeployment)) >/dev/null; then
-((if hostOperator))   echo "Install Ironic and the Bare Metal Operator ((hostOperator)) first: README.md says how" >&2
+((if hostOperator))   echo "Install Ironic and the Bare Metal Operator ((hostOperator)) first (see README.md)." >&2
 ((if hostOperator))   exit 1
 ((if hostOperator)) fi
 
@@ -24,7 +25,7 @@ missing=()
 # want KIND FLAG NAME[:VERSION]
 want() {
   if grep -qx "$1 ${3%%:*}" <<<"$installed"; then
-    echo "${3%%:*} is installed already, as $1: clusterctl upgrade apply changes its version"
+    echo "${3%%:*} ($1) is already installed. To change its version, use clusterctl upgrade apply."
   else
     missing+=("$2" "$3")
   fi

@@ -1,18 +1,19 @@
 #!/usr/bin/env bash
-# Memory limits for what keeps the Secrets or objects of the current context in memory, which the high end of the plan fits
-# into. Higher ones stay. Where Helm or Git owns a Deployment, put its figures into the values there: an upgrade sets them back.
+# Sets memory limits for the components that cache Secrets or other objects. The limits cover the plan's high estimate,
+# and apply to the cluster in the current context. Existing limits that are higher are kept. If Helm or Git manages a
+# Deployment, set the values there too, or the next upgrade reverts them.
 #
 set -euo pipefail
 
 kubectl=${KUBECTL:-kubectl}
 
-# is_below QUANTITY MIB: whether none is set, or less. One in other units than Mi and Gi is left as it is.
+# is_below QUANTITY MIB: succeeds if QUANTITY is unset or less than MIB. Units other than Mi and Gi never count as less.
 is_below() {
   [[ $1 == "<none>" ]] || { [[ $1 =~ ^([0-9]+)Mi$ ]] && ((BASH_REMATCH[1] < $2)); } ||
     { [[ $1 =~ ^([0-9]+)Gi$ ]] && ((BASH_REMATCH[1] * 1024 < $2)); }
 }
 
-# limit_memory LABEL REQUEST LIMIT, in MiB. Without a request, a pod would ask for its whole limit.
+# limit_memory LABEL REQUEST LIMIT, in MiB. Without a request, Kubernetes would default the request to the limit.
 limit_memory() {
   local first=".spec.template.spec.containers[0]" found namespace name container request limit
   found=$("$kubectl" get deployments --selector "$1" --all-namespaces --no-headers \
@@ -28,5 +29,5 @@ limit_memory() {
 ((if own)) if [[ -n ${OWN_OPERATORS:-} ]]; then
 ((if own))   limit_memory "$OWN_OPERATORS" ((own))
 ((if own)) else
-((if own))   echo "Your own operators keep their memory limits: export OWN_OPERATORS=NAME=VALUE, a label of their Deployments."
+((if own))   echo "Skipped the memory limits for your custom operators. To set them, export OWN_OPERATORS=NAME=VALUE with a label that selects their Deployments."
 ((if own)) fi

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Flags, requests and placement of the managers of the current context, as the plan has them. clusterctl upgrade sets them
-# back: run it again then.
+# Applies the planned flags, resource requests and pod placement to the controllers. It patches the cluster in the
+# current context. clusterctl upgrade reverts these changes, so run the script again after each upgrade.
 #
 set -euo pipefail
 
 kubectl=${KUBECTL:-kubectl}
-# GKE admits pods of this priority outside kube-system only where a quota names it.
+# Outside kube-system, GKE admits pods with this priority class only if a ResourceQuota allows it.
 quota='{"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "critical-pods"}, "spec": {"hard": {"pods": "1000"},
   "scopeSelector": {"matchExpressions": [{"scopeName": "PriorityClass", "operator": "In", "values": ["system-cluster-critical"]}]}}}'
 
@@ -25,7 +25,7 @@ patch_manager() {
   operations+=",{\"op\":\"add\",\"path\":\"$path/resources\",\"value\":$resources}"
   operations+=",{\"op\":\"add\",\"path\":\"/spec/replicas\",\"value\":$replicas}"
   if [[ -n $("$kubectl" -n "$namespace" get deployment "$deployment" -o jsonpath='{.spec.template.spec.affinity}') ]]; then
-    affinity=${affinity#*:} # the manifest has one of its own, to which this is added
+    affinity=${affinity#*:} # merge with the existing affinity
     operations+=",{\"op\":\"add\",\"path\":\"/spec/template/spec/affinity/podAntiAffinity\",\"value\":${affinity%\}}}"
   else
     operations+=",{\"op\":\"add\",\"path\":\"/spec/template/spec/affinity\",\"value\":$affinity}"

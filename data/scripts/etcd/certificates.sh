@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# Makes the certificates of an etcd outside the control plane, with openssl: for its members, for the scripts that look
-# after it, and for the API servers. They are good for ten years, and nothing renews them by itself.
+# Creates the certificates for an external etcd cluster with openssl. They cover the members, the maintenance scripts
+# and the API servers. They are valid for 10 years and are not renewed automatically.
 #
-# MEMBERS=etcd-0=https://10.0.0.1:2380,etcd-1=... certificates.sh FOLDER
-# FOLDER/NAME/etc is for the member of that name, FOLDER/control-plane/etc for each control-plane node: copy it to /etc.
-# Keep ca.key: with it a later run adds a member, or makes all certificates anew before they end.
+# Usage: MEMBERS=etcd-0=https://10.0.0.1:2380,etcd-1=... certificates.sh DIRECTORY
+# Copy DIRECTORY/NAME/etc to /etc on member NAME, and DIRECTORY/control-plane/etc to /etc on each control plane node.
+# Keep ca.key. You need it to add a member or to renew the certificates by running this script again.
 set -euo pipefail
 
-folder=${1:?"the folder for the certificates, another one for each management cluster"}
-members=${MEMBERS:?"all members, name=https://address:2380,..."}
+folder=${1:?"missing output directory, such as certificates. Use a separate directory per management cluster"}
+members=${MEMBERS:?"set it to the list of all members, such as etcd-0=https://10.0.0.1:2380,etcd-1=..."}
 days=${DAYS:-3650}
 pki=etc/kubernetes/pki
 
-# sign PATH SUBJECT EXTENSIONS SIGNER...: a key, and its certificate
+# sign PATH SUBJECT EXTENSIONS SIGNER...: creates a key and its certificate.
 sign() {
   local path=$1 subject=$2 extensions=$3
   mkdir -p "$(dirname "$path")"
@@ -24,7 +24,7 @@ sign() {
   mv "$path.new" "$path.crt"
 }
 
-# issue PATH SUBJECT USES [NAMES]: what the authority of this etcd signs
+# issue PATH SUBJECT USES [NAMES]: creates a certificate signed by the etcd CA.
 issue() {
   local extensions="basicConstraints=critical,CA:FALSE\nkeyUsage=critical,digitalSignature\nextendedKeyUsage=$3\n"
   sign "$1" "$2" "$extensions${4:+subjectAltName=$4\n}" -CA "$folder/ca.crt" -CAkey "$folder/ca.key"
@@ -32,7 +32,7 @@ issue() {
 
 mkdir -p "$folder"
 echo '*' >"$folder/.gitignore"
-echo '*' >"$folder/.gitignore" # keys are not for Git
+echo '*' >"$folder/.gitignore" # never commit keys
 if [[ ! -e $folder/ca.crt ]]; then
   sign "$folder/ca" /CN=etcd-ca "basicConstraints=critical,CA:TRUE\nkeyUsage=critical,digitalSignature,keyCertSign\n" \
     -signkey "$folder/ca.key"

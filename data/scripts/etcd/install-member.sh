@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Has systemd run start-member.sh on this machine, now and after each reboot. The members wait for each other: etcd answers
-# once most of them run.
+# Installs start-member.sh as a systemd service that starts now and on every boot. The etcd cluster responds only after
+# a majority of its members are running.
 #
-# NAME=etcd-0 ADDRESS=10.0.0.1 MEMBERS=etcd-0=https://10.0.0.1:2380,etcd-1=... install-member.sh
-# Run it as root beside start-member.sh, whose variables it takes; further flags of etcd can follow. A member that takes
-# the place of another one needs STATE=existing.
+# Usage: NAME=etcd-0 ADDRESS=10.0.0.1 MEMBERS=etcd-0=https://10.0.0.1:2380,etcd-1=... install-member.sh [ETCD_FLAG...]
+# Run it as root, with start-member.sh in the same directory. Both scripts accept the same variables.
+# To replace a member of an existing cluster, set STATE=existing.
 set -euo pipefail
 
-name=${NAME:?"the name of the member"}
-address=${ADDRESS:?"the IP address of the member"}
-members=${MEMBERS:?"all members, name=https://address:2380,..."}
+name=${NAME:?"set it to the name of this member, such as etcd-0"}
+address=${ADDRESS:?"set it to the IP address of this member, such as 10.0.0.1"}
+members=${MEMBERS:?"set it to the list of all members, such as etcd-0=https://10.0.0.1:2380,etcd-1=..."}
 certificates=${CERTIFICATES:-/etc/kubernetes/pki/etcd}
 data=${DATA_DIR:-/var/lib/etcd}
 program=${PROGRAM:-/usr/local/sbin/start-etcd-member}
@@ -20,11 +20,11 @@ if ! etcd=$(command -v "${ETCD:-etcd}"); then
   exit 1
 fi
 if [[ ! -e $certificates/peer.key ]]; then
-  echo "$certificates has no certificates of $name: etcd/certificates.sh makes them" >&2
+  echo "$certificates has no certificates for $name. Create them with etcd/certificates.sh." >&2
   exit 1
 fi
 
-# place MODE FILE: what comes in goes there, unless it is there already
+# place MODE FILE: writes stdin to FILE, unless the content is unchanged.
 changed=
 place() {
   local new
@@ -41,7 +41,7 @@ install -d -m 700 "$data"
 place 755 "$program" <"$(dirname "$0")/start-member.sh"
 place 644 "$unit" <<UNIT
 [Unit]
-Description=Member $name of etcd
+Description=etcd member $name
 Wants=network-online.target
 After=network-online.target
 
@@ -60,5 +60,5 @@ UNIT
 
 systemctl daemon-reload
 systemctl enable etcd
-# A member that runs as it should stays up: run again on all of them, this would take the majority away.
+# Restart only if something changed or etcd is stopped. Restarting all members at once would lose quorum.
 if [[ -n $changed ]] || ! systemctl --quiet is-active etcd; then systemctl restart etcd; fi

@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
-# Health, alarms and a snapshot, then each member whose file has much free space is defragmented, the leader last. Where
-# etcd is out of space (NOSPACE), it compacts first, defragments every member, and disarms the alarm. Runs on a member of
-# etcd, where kubeadm keeps the certificates, or wherever etcdctl reaches all members.
+# Checks etcd health and alarms, saves a snapshot, and defragments members. It defragments only members with enough
+# reclaimable space, and the leader last. If etcd has a NOSPACE alarm, the script compacts, defragments every member,
+# and disarms the alarm. Run it on an etcd member that has the certificates in the kubeadm location, or on any host from
+# which etcdctl can reach all members.
 #
-# ENDPOINTS names members (https://10.0.0.1:2379,...); without it they are asked of the one on this machine.
-# SNAPSHOT is the file for the snapshot; without it the last KEEP of them stay in /var/backups. DRY_RUN=1 only looks.
+# ENDPOINTS lists the members (https://10.0.0.1:2379,...). By default, the list comes from the local member.
+# SNAPSHOT is the snapshot file. By default, the last KEEP snapshots are kept in /var/backups.
+# DRY_RUN=1 reports the status without changing anything.
 set -euo pipefail
 
 certificates=${CERTIFICATES:-/etc/kubernetes/pki/etcd}
@@ -12,7 +14,7 @@ certificate=${CERTIFICATE:-$certificates/healthcheck-client}
 backups=${BACKUPS:-/var/backups}
 snapshot=${SNAPSHOT:-$backups/etcd-$(date +%Y%m%d-%H%M%S).db}
 keep=${KEEP:-2}
-# A member is defragmented from this free share in % and these free bytes on; seconds of pause after each.
+# Defragment a member if it has at least this percentage and this many bytes free. Then pause for this many seconds.
 free_share=33
 free_bytes=100000000
 pause=${PAUSE:-60}
@@ -23,7 +25,7 @@ etcd() {
   ETCDCTL_API=3 "${command[@]}" --cacert="$certificates/ca.crt" --cert="$certificate.crt" --key="$certificate.key" "$@"
 }
 
-# number_in FIELD JSON: the first number of a field
+# number_in FIELD JSON: prints the first numeric value of the field.
 number_in() {
   grep -o -m1 "\"$1\":[0-9]*" <<<"$2" | head -n1 | cut -d: -f2
 }
@@ -39,18 +41,18 @@ members() {
 
 status() { etcd --endpoints="$1" endpoint status -w json; }
 
-# Whether every member answers, and with a majority. `endpoint health` calls them all ill while there is an alarm.
+# Checks that every member responds and has quorum. `endpoint health` reports all members as unhealthy during an alarm.
 answer() {
   local endpoint
   for endpoint in "$@"; do
     if ! etcd --endpoints="$endpoint" get health >/dev/null; then
-      echo "$endpoint does not answer: bring it back first" >&2
+      echo "$endpoint does not respond. Recover this member first." >&2
       return 1
     fi
   done
 }
 
-# By JSON: the columns of the other formats differ between versions of etcd.
+# Use JSON, because the columns of the other output formats differ between etcd versions.
 is_leader() {
   local json
   json=$(status "$1")
@@ -65,7 +67,7 @@ defragment() {
   free=$((size - used))
   echo "$endpoint: $size bytes, $used in use"
   if [[ -z $is_full ]] && ((free < free_bytes || free * 100 < size * free_share)); then
-    echo "$endpoint: not worth defragmenting"
+    echo "$endpoint: no defragmentation needed"
     return
   fi
   if [[ -n ${DRY_RUN:-} ]]; then
@@ -77,7 +79,7 @@ defragment() {
   if [[ -z $is_full ]]; then sleep "$pause"; fi
 }
 
-# Removes what newer revisions have replaced: until then a full database has little that defragmenting could free.
+# Removes superseded revisions. Without compaction, defragmenting a full database frees little space.
 compact() {
   local revision said
   revision=$(number_in revision "$(status "$1")")
@@ -93,14 +95,14 @@ compact() {
 disarm() {
   etcd --endpoints="$1" alarm disarm
   if ! etcd --endpoints="$1" put maintain.sh "$(date -u)" >/dev/null; then
-    echo "etcd is still full: delete what nobody needs (kubectl delete events -A --all), and run this again." >&2
+    echo "etcd is still full. Delete unneeded objects (for example, kubectl delete events -A --all), then run this script again." >&2
     return 1
   fi
   etcd --endpoints="$1" del maintain.sh >/dev/null
-  echo "etcd takes writes again."
+  echo "etcd accepts writes again."
 }
 
-# Old snapshots go first. The disk is often that of etcd, which stops where it is full.
+# Delete old snapshots first. etcd often uses the same disk, and stops if it fills up.
 save() {
   local size free
   mkdir -p "$backups" "$(dirname "$snapshot")"
@@ -108,7 +110,7 @@ save() {
   size=$(number_in dbSize "$(status "$1")")
   free=$(df --output=avail -B1 "$(dirname "$snapshot")" | tail -n 1)
   if ((free < 2 * size)); then
-    echo "$snapshot has no room: the database has $size bytes, and $free are free. Name another place with SNAPSHOT." >&2
+    echo "Not enough space for $snapshot: only $free bytes are free for a $size-byte database. Set SNAPSHOT to a path on another disk." >&2
     return 1
   fi
   etcd --endpoints="$1" snapshot save "$snapshot"
@@ -116,18 +118,18 @@ save() {
 
 mapfile -t endpoints < <(members)
 if ((${#endpoints[@]} == 0)); then
-  echo "no members found" >&2
+  echo "No etcd members found." >&2
   exit 1
 fi
 all=$(IFS=,; echo "${endpoints[*]}")
 
-# Stops here unless every member answers: one that is defragmented does not, and the others have to.
+# Stop unless every member responds. A member is unavailable while it is defragmented, so all others must be up.
 answer "${endpoints[@]}"
 etcd --endpoints="$all" endpoint status -w table
 alarms=$(etcd --endpoints="${endpoints[0]}" alarm list)
 echo "${alarms:-no alarms}"
 if grep -v -e NOSPACE -e '^$' <<<"$alarms"; then
-  echo "Only an alarm for space can be mended here." >&2
+  echo "This script can resolve only NOSPACE alarms." >&2
   exit 1
 fi
 is_full=$alarms

@@ -1,16 +1,17 @@
 #!/usr/bin/env bash
-# Starts a member of an etcd outside the control plane. Give it the name, address and members in its environment. Only the
-# flags of v3.4 are tested with a real etcd; those of others rest on their sources.
+# Starts a member of an external etcd cluster. Only the v3.4 flags were tested against a running etcd. The flags for
+# other versions are based on the etcd source code.
 #
-# Starts an etcd member, and stays with it: install-member.sh has systemd run it. NAME, ADDRESS and MEMBERS
-# (name=https://address:2380, separated by commas) are needed; further flags can follow.
+# Runs etcd in the foreground. install-member.sh installs this script as a systemd service.
+# Requires NAME, ADDRESS and MEMBERS (a comma-separated list of name=https://address:2380). Arguments are passed to
+# etcd.
 set -euo pipefail
 
-name=${NAME:?"the name of the member"}
-address=${ADDRESS:?"the IP address of the member"}
-members=${MEMBERS:?"all members, name=https://address:2380,..."}
+name=${NAME:?"set it to the name of this member, such as etcd-0"}
+address=${ADDRESS:?"set it to the IP address of this member, such as 10.0.0.1"}
+members=${MEMBERS:?"set it to the list of all members, such as etcd-0=https://10.0.0.1:2380,etcd-1=..."}
 certificates=${CERTIFICATES:-/etc/kubernetes/pki/etcd}
-# What the plan sets
+# Flags from the plan
 flags=(
   --quota-backend-bytes=8589934592
 )

@@ -1,20 +1,20 @@
 #!/usr/bin/env bash
-# Creates the clusters of the plan in batches. Stops when a batch does not get ready; look at the checks of the rollout in
-# each pause. Run again, it goes on with the first cluster that is not ready.
+# Creates the planned clusters in batches. It stops if a batch does not become ready. Review the rollout checks during
+# each pause. If you run it again, it resumes at the first cluster that is not ready.
 #
-# Creates clusters in batches from a template: ./create-clusters.sh TEMPLATE v1.34.0
-# What the template asks for (clusterctl generate yaml --from FILE --list-variables) has to be in the environment.
-# An address that each cluster has for itself comes from address_of below.
+# Usage: ./create-clusters.sh TEMPLATE v1.34.0
+# Export the template variables first. To list them, run: clusterctl generate yaml --from FILE --list-variables
+# Per-cluster addresses come from address_of below.
 set -euo pipefail
 
-template=${1:?"the template of a cluster"}
-version=${2:?"the Kubernetes version of the clusters"}
+template=${1:?"missing cluster template. Usage: ./create-clusters.sh TEMPLATE v1.34.0"}
+version=${2:?"missing Kubernetes version, such as v1.34.0"}
 prefix=${PREFIX:-scale-test}
 timeout=${TIMEOUT:-75m}
 condition=Available
 namespaces=("fleet-clusters")
 templates=("$template")
-# A template that build.sh wrote can be older than the plan.
+# Rebuild the template, because it can be older than the plan.
 build=$(dirname "$template")/build.sh
 if [[ -x $build ]]; then "$build"; fi
 for file in "$(dirname "$template")/credentials.yaml" "$(dirname "$0")/../clusters/credentials.yaml"; do
@@ -23,7 +23,7 @@ for file in "$(dirname "$template")/credentials.yaml" "$(dirname "$0")/../cluste
     break
   fi
 done
-# Clusters at the end of the phase, clusters in a batch, seconds of pause
+# Total clusters at the end of the phase, batch size, pause in seconds
 phases=(
   "60 10 300"
 )
@@ -31,8 +31,8 @@ phases=(
 kubectl=${KUBECTL:-kubectl}
 clusterctl=${CLUSTERCTL:-clusterctl}
 
-# address_of NUMBER: the address of a cluster's API server, from the line of that number in the file ADDRESSES,
-# and behind it the range of its machines where the template asks for one
+# address_of NUMBER: prints line NUMBER of the file named in ADDRESSES. Each line contains a cluster's API server
+# address, followed by the IP range for its machines if the template requires a range.
 address_of() {
   if [[ -n ${ADDRESSES:-} ]]; then sed -n "$1p" "$ADDRESSES"; fi
 }
@@ -41,7 +41,7 @@ namespace_of() {
   echo "${namespaces[$((($1 - 1) % ${#namespaces[@]}))]}"
 }
 
-# is_ready NUMBER: whether the cluster is there and whole; stops where nobody answers
+# is_ready NUMBER: succeeds if the cluster exists and is ready. Exits if the management cluster does not respond.
 is_ready() {
   local status
   if ! status=$("$kubectl" -n "$(namespace_of "$1")" get "cluster.cluster.x-k8s.io/$prefix-$1" --ignore-not-found \
@@ -66,7 +66,7 @@ wait_for() {
     --for="condition=$condition" --timeout="$timeout"
 }
 
-trap 'if (($? > 0)); then echo "Stopped. Run this again: it goes on with the first cluster that is not ready." >&2; fi' EXIT
+trap 'if (($? > 0)); then echo "Stopped. Run this script again to resume at the first cluster that is not ready." >&2; fi' EXIT
 
 next=1
 for phase in "${phases[@]}"; do
@@ -78,10 +78,10 @@ for phase in "${phases[@]}"; do
       if ! is_ready "$number"; then missing+=("$number"); fi
     done
     if ((${#missing[@]} > 0)); then
-      echo "clusters ${missing[0]} to $last of $end"
-      for number in "${missing[@]}"; do create "$number"; done # what is half made is completed
+      echo "Creating clusters ${missing[0]} to $last of $end"
+      for number in "${missing[@]}"; do create "$number"; done # also completes partially created clusters
       for number in "${missing[@]}"; do wait_for "$number"; done
-      echo "ready; a pause of $pause s to look at the checks"
+      echo "The batch is ready. Pausing for $pause seconds so that you can review the rollout checks."
       sleep "$pause"
     fi
     next=$((last + 1))

@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# The sidecar without the Prometheus operator.
+# Starts the Thanos sidecar for a Prometheus that is not managed by the Prometheus Operator.
 #
-# Starts a sidecar beside a Prometheus that no operator runs. That Prometheus needs
-# --storage.tsdb.min-block-duration=2h and --storage.tsdb.max-block-duration=2h, so that no block is compacted
-# before it is in the object store.
+# Run Prometheus with --storage.tsdb.min-block-duration=2h and --storage.tsdb.max-block-duration=2h, so that blocks are
+# not compacted before they are uploaded to object storage.
 set -euo pipefail
 
 exec "${THANOS:-thanos}" sidecar \

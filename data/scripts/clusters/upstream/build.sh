@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# Has clusterctl fetch the template that the provider ships and tests, and puts on top what the plan adds, as
-# template-SIZE.yaml. What it writes can lie in Git, but for filled-in credentials. cluster.sh runs it.
+# Builds template-SIZE.yaml from the provider's upstream template and the plan's patches. You can commit the output, but
+# never commit filled-in credentials. cluster.sh runs this script.
 #
-# ./build.sh VERSION: without one it takes that of the management cluster.
-# FLAVOR names another template of the same release.
-# shellcheck disable=SC1091,SC2016 # variables of the template stay as they are
+# Usage: ./build.sh [VERSION]
+# VERSION defaults to the provider version in the management cluster. FLAVOR selects another template from the same
+# release.
+# shellcheck disable=SC1091,SC2016 # template variables must not be expanded
 set -euo pipefail
 cd "$(dirname "$0")"
 
@@ -13,14 +14,15 @@ kubectl=${KUBECTL:-kubectl}
 command=("${CLUSTERCTL:-clusterctl}" generate cluster name-of-cluster --infrastructure "$provider${1:+:$1}"
   --flavor "${FLAVOR:-}" --target-namespace namespace-of-cluster)
 
-# What the template asks for stays a variable, unless it gets a value below or in a variables.sh beside this.
+# Required template variables remain variables, unless they are set below or in a variables.sh in this directory.
 required=$("${command[@]}" --list-variables | sed -n '/^Required/,/^$/s/^ *- \([A-Z0-9_]*\).*/\1/p')
 for name in $required; do export "$name=\${$name}"; done
 ((values))
 if [[ -e variables.sh ]]; then . ./variables.sh; fi
 text=$("${command[@]}" --kubernetes-version v99.98.97)
 
-# ConfigMaps, Secrets and their sets get the name of the cluster, or the next cluster in the namespace would replace them.
+# Prefix ConfigMaps, Secrets and ClusterResourceSets with the cluster name, so that the next cluster in the namespace
+# does not overwrite them.
 shared=$(awk '
   /^---$/ { kind = "" }
   /^kind: (ConfigMap|Secret|ClusterResourceSet)$/ { kind = $2 }
@@ -36,7 +38,7 @@ text=$(awk -v names="$shared" '
 # Several cluster.sh runs can build at the same time, so each file is replaced in one step.
 replace() { cat >"$1.$$" && mv "$1.$$" "$1"; }
 
-# In quotes what is filled in stays text, also where it is a number. A password is a block, as it may have quotes itself.
+# Quote variables so that numeric values remain strings. Passwords use block scalars, because they can contain quotes.
 quote='s/(: |- )(\$\{[A-Z0-9_]+\})$/\1"\2"/'
 sed -E -e '/^  namespace: namespace-of-cluster$/d' -e 's/namespace-of-cluster/${NAMESPACE}/g' \
   -e 's/name-of-cluster/${CLUSTER_NAME}/g' \
