@@ -1,6 +1,6 @@
-# Has Flux apply management/ and the folder of a management cluster: apply it there by --selector 'folder in (management,NAME)'. They
-# come from the repository that flux bootstrap was given, with its credentials. Nothing is pruned by itself: a Cluster
-# object that vanishes takes its machines along.
+# Configures Flux to sync management/ and the directory of one management cluster. Apply it to each management cluster
+# with --selector 'folder in (management,NAME)'. It uses the repository and credentials from flux bootstrap. Automatic
+# pruning is off, because deleting a Cluster object also deletes its machines.
 
 ((each folders)):
   apiVersion: kustomize.toolkit.fluxcd.io/v1

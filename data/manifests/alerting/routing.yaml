@@ -1,13 +1,13 @@
-# Who is told of alerts, with webhooks as an example; the heartbeat goes out every five minutes. Fill in their
-# addresses with envsubst and apply it. Commit it as it is, and never filled in: the addresses are secrets.
+# Alertmanager routing, with example webhook receivers. The heartbeat is sent every 5 minutes. Substitute the webhook
+# URLs with envsubst when you apply this file. The URLs are secrets, so commit only the unfilled template.
 
-# One alert for a cluster, not for each of its machines. The heartbeat goes to somebody who notices when it stops, every
-# five minutes: Alertmanager looks at a group once in its interval and repeats what is older than `repeat_interval`, and
-# the fifth look comes a moment before five minutes are over. Source: Alertmanager, notify.go, DedupStage.
+# Alerts are grouped per cluster, not per machine. The heartbeat goes to a dead man's switch every 5 minutes.
+# Alertmanager evaluates a group once per interval and resends alerts that are older than `repeat_interval`. The fifth
+# evaluation comes just before the 5-minute mark. Source: Alertmanager, notify.go, DedupStage.
 #
-# inhibit_rules, for fleets that have many alerts at once: alerts that a critical one makes needless, and the labels by which both are about the same thing. No
-# others: a slow disk or a full queue is often why the critical one fires. Alertmanager takes a label that both lack for
-# an equal one, so that each of these has to be on both.
+# Large fleets get inhibit_rules, which mute only the alerts that a critical alert makes redundant. Other alerts stay
+# active, because a slow disk or a full queue is often the root cause. Alertmanager treats a label that is missing from
+# both alerts as equal, so every label in `equal` must be present on both.
 apiVersion: v1
 kind: Secret
 metadata:

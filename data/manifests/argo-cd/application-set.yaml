@@ -1,5 +1,6 @@
-# One Application for each management cluster. The repository is GIT_REPOSITORY_URL in values.sh. Deleting the ApplicationSet
-# leaves the clusters as they are, and nothing is pruned by itself: a Cluster object that vanishes takes its machines along.
+# Creates one Argo CD Application per management cluster. Set the repository with GIT_REPOSITORY_URL in values.sh.
+# Automatic pruning is off, because deleting a Cluster object also deletes its machines. Deleting the ApplicationSet
+# does not affect the clusters.
 
 apiVersion: argoproj.io/v1alpha1
 kind: ApplicationSet

@@ -1,4 +1,4 @@
-# The project of the ApplicationSet, which Argo CD asks for: only this repository, only these clusters.
+# The Argo CD project for the ApplicationSet. It allows only this repository and these clusters.
 
 apiVersion: argoproj.io/v1alpha1
 kind: AppProject
@@ -6,7 +6,7 @@ metadata:
   name: management-clusters
   namespace: argocd
 spec:
-  description: What management clusters get from the fleet repository
+  description: Management cluster resources from the fleet repository
   sourceRepos:
     - ((repository))
   destinations:

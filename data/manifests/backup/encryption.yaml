@@ -1,7 +1,8 @@
-# Has the API server encrypt Secrets at rest. Make a key once (export ENCRYPTION_KEY=$(head -c 32 /dev/urandom |
-# base64)), write the file with it to every control-plane node (envsubst <backup/encryption.yaml | ssh root@NODE
-# 'umask 077; cat >/etc/kubernetes/encryption.yaml') and name it in --encryption-provider-config. Never commit it
-# filled in. A key server (KMS) is better where there is one.
+# API server configuration that encrypts Secrets at rest. Never commit this file with the key filled in, and prefer a
+# key management service (KMS) if you have one. First, generate a key once: export ENCRYPTION_KEY=$(head -c 32
+# /dev/urandom | base64). Next, copy the filled-in file to every control plane node: envsubst <backup/encryption.yaml |
+# ssh root@NODE 'umask 077; cat >/etc/kubernetes/encryption.yaml'. Finally, pass that path to
+# --encryption-provider-config.
 apiVersion: apiserver.config.k8s.io/v1
 kind: EncryptionConfiguration
 resources:

@@ -1,7 +1,7 @@
-# Takes a snapshot of etcd every night, on whichever control-plane node there is, and copies it to the place that the
-# Secret etcd-snapshot names: an upgrade replaces these machines. Have the bucket delete old ones.
+# Takes a nightly etcd snapshot on any control plane node. Upgrades replace these nodes, so the job uploads the snapshot
+# to the target in the etcd-snapshot Secret. Configure the bucket to expire old snapshots.
 
-# The image of etcd has no shell, and its keys belong to root. Source: kubeadm, phases/certs/certlist.go.
+# The etcd image has no shell, and the etcd keys are owned by root. Source: kubeadm, phases/certs/certlist.go.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -36,7 +36,7 @@ spec:
                 volumeMounts:
                   - {name: certificates, mountPath: /etc/kubernetes/pki/etcd, readOnly: true}
                   - {name: snapshot, mountPath: /snapshot}
-              ((if isExternal)): # of the member that up.sh names, as the API server signs in
+              ((if isExternal)): # connects to the member that up.sh selects, with the API server's client certificate
                 env:
                   - {name: ETCDCTL_ENDPOINTS, valueFrom: {configMapKeyRef: {name: etcd-snapshot, key: member}}}
                   - {name: ETCDCTL_CACERT, value: /etc/kubernetes/pki/etcd/ca.crt}

@@ -1,6 +1,6 @@
-# What Velero saves every night: everything but the clusters, which clusters.sh saves.
+# Nightly Velero backup of everything except the Cluster API objects, which clusters.sh backs up.
 
-# Left out is what its controller makes anew, or belongs to clusterctl.
+# Excludes resources that their controllers recreate or that clusterctl manages.
 apiVersion: velero.io/v1
 kind: Schedule
 metadata:

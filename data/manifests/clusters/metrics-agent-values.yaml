@@ -1,6 +1,6 @@
-# Values of kube-prometheus-stack for the agent of a workload cluster.
+# kube-prometheus-stack values for the Prometheus agent in a workload cluster.
 
-# metrics.sh has the Secret brought to each cluster. Source: kube-prometheus-stack, values.yaml;
+# metrics.sh delivers the Secret to each cluster. Source: kube-prometheus-stack, values.yaml;
 # cluster-api-addon-provider-helm v0.6.4.
 alertmanager:
   enabled: false
@@ -34,9 +34,9 @@ prometheus:
             certFile: /etc/prometheus/secrets/metrics-client/tls.crt
             keyFile: /etc/prometheus/secrets/metrics-client/tls.key
             serverName: remote-write
-          queueConfig: # without it what the door answers with 429 is dropped, just when an agent catches up
+          queueConfig: # retry on HTTP 429, or an agent that is catching up drops samples
             retryOnRateLimit: true
-          ((if isFiltered)): # what the usual dashboards and alerts of nodes, workloads and control plane ask for; no histograms
+          ((if isFiltered)): # only the metrics for standard node, workload and control plane dashboards and alerts; no histograms
             writeRelabelConfigs:
               - action: keep
                 sourceLabels: [__name__]

@@ -1,5 +1,6 @@
-# A Prometheus agent for each cluster with the label metrics=central, which sends its metrics to the management
-# cluster under the name of the cluster. metrics.sh fills it in and applies it in the ((if several: namespaces))((if single: namespace)) of the clusters.
+# Installs a Prometheus agent in every cluster with the label metrics=central. The agent sends metrics to the management
+# cluster, labeled with the cluster name. metrics.sh fills in this file and applies it in the cluster
+# ((if several: namespaces))((if single: namespace)).
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy
 metadata:

@@ -1,4 +1,4 @@
-# Namespaces for the clusters of ((id)).
+# Namespaces for the workload clusters that ((id)) manages.
 ((each namespaces)):
   apiVersion: v1
   kind: Namespace

@@ -1,6 +1,6 @@
-# What ((deployment)) signs in with, where kustomize installs it: the manifests of fetch-components.sh come without. It is filled
-# in on its way to the cluster: envsubst <controllers/credentials.yaml | kubectl -n ((namespace)) apply -f -. Commit it as it is,
-# and never filled in.
+# Credentials for ((deployment)), for installations with Kustomize. The manifests from fetch-components.sh do not
+# include credentials. Commit only the unfilled template, and substitute the values when you apply it: envsubst
+# <controllers/credentials.yaml | kubectl -n ((namespace)) apply -f -
 apiVersion: v1
 kind: Secret
 metadata: {name: ((name))}

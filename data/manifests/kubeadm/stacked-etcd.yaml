@@ -1,7 +1,7 @@
-# ClusterConfiguration with etcd on the control plane((if planned: , as the plan has it)), for Kubernetes
-# ((kubernetes)): ((api)). Merge it into yours.
+# kubeadm ClusterConfiguration with stacked etcd((if planned: , as planned)). It uses ((api)), for Kubernetes
+# ((kubernetes)). Merge it into your own configuration.
 
-# Without an endpoint no second node joins the control plane. Source: kubeadm, phases/join/preflight.go.
+# Additional control plane nodes cannot join without an endpoint. Source: kubeadm, phases/join/preflight.go.
 apiVersion: ((api))
 kind: ClusterConfiguration
 controlPlaneEndpoint: ${MANAGEMENT_ENDPOINT}:6443

@@ -1,5 +1,5 @@
-# Alertmanager in three replicas, and an alert that always fires: whoever gets it learns that alerts arrive. Its
-# routing is the Secret alertmanager-config.
+# Alertmanager with three replicas, and an always-firing Watchdog alert that verifies alert delivery. The routing
+# configuration is in the alertmanager-config Secret.
 apiVersion: monitoring.coreos.com/v1
 kind: Alertmanager
 metadata:
@@ -27,5 +27,5 @@ spec:
           labels:
             severity: none
           annotations:
-            summary: Alerts arrive
-            action: Nothing. When this one stops, look at Prometheus and Alertmanager.
+            summary: The alerting pipeline is working
+            action: No action is required. If this alert stops firing, check Prometheus and Alertmanager.

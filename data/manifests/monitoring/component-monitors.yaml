@@ -1,12 +1,12 @@
-# Metrics of API server, kubelets, ((if stackedEtcd: etcd, ))((if ownControlPlane: scheduler, controller manager, ))
-# cert-manager, Prometheus and Alertmanager. ((if managed: The cloud keeps those of etcd, scheduler and controller manager to
-# itself.)) ((if ownControlPlane: What runs on the control plane listens on 127.0.0.1 unless kubeadm is told otherwise, as
-# kubeadm/((etcd))-etcd.yaml does.)) ((if externalEtcd: Those of etcd, which runs outside, are read by etcd-metrics.yaml of
-# each management cluster.)) The Service of the kubelets is the Prometheus operator's.
+# Scrapes the API server, kubelets, ((if stackedEtcd: etcd, ))((if ownControlPlane: kube-scheduler,
+# kube-controller-manager, ))cert-manager, Prometheus and Alertmanager. ((if managed: The cloud provider does not expose
+# metrics for etcd, kube-scheduler or kube-controller-manager.)) ((if ownControlPlane: By default, kubeadm binds control
+# plane metrics to 127.0.0.1; kubeadm/((etcd))-etcd.yaml overrides this.)) ((if externalEtcd: External etcd is scraped
+# by each management cluster's etcd-metrics.yaml.)) The Prometheus Operator creates the kubelet Service.
 
-# Without them the alerts and the dashboard stay silent. The Service kubernetes bears its component as a label, which
-# becomes the job that the alerts ask for. Containers of a node, and certificates, name the pods and namespaces that they
-# belong to: honorLabels has those count. All are read as often as the Prometheus beside them has it.
+# The alerts and the dashboard depend on these monitors. The component label of the kubernetes Service becomes the job
+# label that the alerts use. Container and certificate metrics carry their own pod and namespace labels, which
+# honorLabels preserves. All monitors use the scrape interval of their Prometheus.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:

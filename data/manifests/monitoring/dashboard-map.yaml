@@ -1,4 +1,4 @@
-# The dashboard as the ConfigMap that Grafana's sidecar looks for. Source: kube-prometheus-stack, values.yaml.
+# The dashboard as a ConfigMap for the Grafana sidecar. Source: kube-prometheus-stack, values.yaml.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,5 @@
-# A dashboard for Grafana 11 and newer (schema 39). Choose the data source and the management cluster on top.
+# Dashboard for Grafana 11 and later (schema version 39). Select the data source and the management cluster at the top
+# of the dashboard.
 
 # Written as JSON.
 title: Cluster API at scale

@@ -1,5 +1,5 @@
-# Metrics of the etcd of ((id)), which runs outside of its cluster: without them every alert on etcd stays silent. The
-# targets are ((targetsVariable)) in values.sh. etcd/start-member.sh serves metrics on port 2381.
+# Scrapes the external etcd members of ((id)). Without these metrics, no etcd alert can fire. Set the targets with
+# ((targetsVariable)) in values.sh. etcd/start-member.sh serves metrics on port 2381.
 apiVersion: monitoring.coreos.com/v1alpha1
 kind: ScrapeConfig
 metadata:

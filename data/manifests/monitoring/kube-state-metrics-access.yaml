@@ -1,5 +1,5 @@
-# Lets kube-state-metrics, by the ServiceAccount of that name in monitoring, read the objects that it counts, and find
-# their definitions.
+# Grants kube-state-metrics read access to the Cluster API objects and their CRDs. The role is bound to the
+# kube-state-metrics ServiceAccount in the monitoring namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

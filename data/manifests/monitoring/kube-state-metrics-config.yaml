@@ -1,7 +1,7 @@
-# Defines ((count)) metrics of Cluster API's objects: those that the alerts, the dashboard and the queries ask for. Cluster
-# API publishes a longer one (core/config/metrics in its repository) with every condition, owner and address, of which
-# the plan counts the series: put it into this ConfigMap for dashboards of your own, as kube-state-metrics takes each
-# kind once.
+# Defines the ((count)) Cluster API object metrics that the alerts, dashboard and queries use. Cluster API publishes a
+# full configuration with every condition, owner and address (core/config/metrics in its repository), and the plan is
+# sized for that series count. To use it for your own dashboards, put it in this ConfigMap, because kube-state-metrics
+# accepts only one definition per kind.
 apiVersion: v1
 kind: ConfigMap
 metadata:

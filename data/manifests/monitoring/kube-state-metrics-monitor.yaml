@@ -1,6 +1,6 @@
-# Metrics of kube-state-metrics, with the namespaces that they are about and not its own: alerts on namespaces need
-# that. Leave it out where the stack brings a monitor along; the port is http or http-metrics, by how it was
-# installed.
+# Scrapes kube-state-metrics. It preserves each object's namespace label, which the per-namespace alerts require. Omit
+# this file if your monitoring stack already scrapes kube-state-metrics. The port name is http or http-metrics,
+# depending on the installation method.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:

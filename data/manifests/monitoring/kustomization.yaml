@@ -1,5 +1,5 @@
-# Alerts, monitors, rights and the dashboard of a management cluster. The stack's Grafana loads the dashboard by its
-# label.
+# Alerts, monitors, RBAC and the dashboard for a management cluster. The kube-prometheus-stack Grafana discovers the
+# dashboard by its label.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,4 +1,4 @@
-# The namespace of alerts, monitors, Prometheus and Thanos: it has to be there before them.
+# The namespace for alerts, monitors, Prometheus and Thanos. Apply it first.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,5 +1,5 @@
-# Metrics of ((deployment)), which serves them to anybody on port ((port)). Its pod does not declare the port:
-# Prometheus finds the pod by the port of its health checks.
+# Scrapes ((deployment)), which serves metrics without authentication on port ((port)). The pod does not declare that
+# port, so Prometheus discovers the pod by its health check port.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

@@ -1,4 +1,4 @@
-# Metrics of the managers that ship no Service for them. Their certificates are self-signed.
+# Scrapes the controllers that have no metrics Service. Their certificates are self-signed.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

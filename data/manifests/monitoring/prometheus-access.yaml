@@ -1,5 +1,5 @@
-# The account that Prometheus runs as, which may find pods and services, and read the metrics of API servers and
-# kubelets. It must not read Secrets: the operator puts the token of the monitors into its configuration.
+# The ServiceAccount and RBAC for Prometheus. It can discover pods and Services, and read API server and kubelet
+# metrics. Do not grant it access to Secrets: the operator copies the scrape token into the Prometheus configuration.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

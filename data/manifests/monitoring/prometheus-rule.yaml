@@ -1,5 +1,5 @@
-# Alerts for ((managementCluster)), the largest management cluster. Without what an alert needs it stays silent:
-# ((needs)).
+# Alerting rules for ((managementCluster)), the largest management cluster. An alert cannot fire if its metrics are
+# missing. The rules require: ((needs)).
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

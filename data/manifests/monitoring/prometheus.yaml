@@ -1,12 +1,12 @@
-# Prometheus of ((id)), ((replicas)) replicas, for the Prometheus operator; it runs as the ServiceAccount
-# prometheus. ((if ownNodes: Give its nodes the label node-role.kubernetes.io/observability=, and a
-# taint of that name to keep them free of all else.)) ((if thanos: Its sidecar takes blocks of two hours to the object
-# store, by the Secret thanos-object-store of object-store/secret.yaml, and answers Thanos Query with the
-# certificate thanos-sidecar: both have to be there first. The operator sets the block sizes for that.)) ((if !thanos: A plan of
-# this size needs no Thanos.))
+# Prometheus for ((id)), with ((replicas)) replicas. It requires the Prometheus Operator and runs as the prometheus
+# ServiceAccount. ((if ownNodes: Label its nodes with node-role.kubernetes.io/observability=, and add a taint with the
+# same key to keep other pods off them.)) ((if thanos: Create the thanos-object-store Secret (object-store/secret.yaml)
+# and the thanos-sidecar certificate first. The Thanos sidecar uses them to upload 2-hour blocks to object storage and
+# to serve Thanos Query. The operator sets the block durations.)) ((if !thanos: A plan of this size does not need
+# Thanos.))
 
-# Nodes of its own where they have the label, and replicas of a part on different ones. A new volume belongs to root, and
-# the image runs as nobody: without a group of its own it cannot write there.
+# Pods prefer the labeled nodes, and the replicas of a shard prefer different nodes. fsGroup is required because a new
+# volume is owned by root and the image runs as nobody.
 apiVersion: monitoring.coreos.com/v1
 kind: Prometheus
 metadata:

@@ -1,8 +1,9 @@
-# Where workload clusters send their metrics: each gets in by its own certificate and at its own address alone, and none
-# sends more than ((rate)) requests a second.
+# The remote write endpoint for workload cluster metrics. Each cluster authenticates with its own client certificate,
+# can write only to its own URL path, and is limited to ((rate)) requests per second.
 
-# Every cluster sends to one part of Prometheus, by its name: a series must not go to two. Certificates last five
-# years: nginx reads its own at its start, and the clusters get theirs when metrics.sh runs. nginx reads no labels of samples.
+# Each cluster is routed to one Prometheus shard by name, because a series must not be split between shards.
+# Certificates are valid for 5 years, because nginx loads its certificate only at startup and clusters receive theirs
+# only when metrics.sh runs. nginx does not inspect sample labels.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:

@@ -1,4 +1,4 @@
-# Metrics of ((deployment)), by the Service that it ships. Its certificate is self-signed.
+# Scrapes ((deployment)) through its metrics Service. Its certificate is self-signed.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:

@@ -1,9 +1,10 @@
-# Values of the chart kube-prometheus-stack, which brings the Prometheus operator, kube-state-metrics, Grafana and the
-# exporter of nodes. Prometheus, Alertmanager, monitors, alerts and dashboard are those of this folder.
+# Values for the kube-prometheus-stack chart. The chart installs the Prometheus Operator, kube-state-metrics, Grafana
+# and the node exporter. Prometheus, Alertmanager, the monitors, the alerts and the dashboard come from this directory
+# instead.
 
-# What is turned off is here already, and kube-proxy: it listens on 127.0.0.1, so that its target would be down for ever.
-# The chart's dashboards ask for series that its rules record, and would stay empty without them. The data sources are the
-# Services that the operator makes. Source: kube-prometheus-stack, grafana/configmaps-datasources.yaml.
+# The disabled components are defined in this directory, except kube-proxy, which listens on 127.0.0.1 and would always
+# be down. The chart's dashboards would be empty without its recording rules. The data sources are the Services that the
+# operator creates. Source: kube-prometheus-stack, grafana/configmaps-datasources.yaml.
 alertmanager:
   enabled: false
 prometheus:
@@ -22,7 +23,7 @@ kubeScheduler:
   enabled: false
 defaultRules:
   create: false
-((if isOpenShift)): # which has an operator and an exporter of nodes of its own
+((if isOpenShift)): # OpenShift has its own operator and node exporter
   nodeExporter:
     enabled: false
 prometheusOperator:

@@ -1,6 +1,6 @@
-# Lets Thanos Query read each replica of the Prometheus of ((id)) from another cluster: put the addresses of these load
-# balancers into THANOS_SIDECARS_* in values.sh. Only who has a certificate of the Secret thanos-ca gets in. Where nothing
-# gives out load balancers, as on hosts of your own, install MetalLB or the like.
+# Exposes each Prometheus replica in ((id)) to Thanos Query in another cluster. Enter the load balancer addresses in
+# THANOS_SIDECARS_* in values.sh. Clients need a certificate signed by the CA in the thanos-ca Secret. If the cluster
+# has no load balancer implementation, as is common on-premises, install MetalLB or an equivalent.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:

@@ -1,5 +1,5 @@
-# A token that may read metrics and nothing else: managers, kubelets and control plane ask the API server who reads
-# them.
+# A ServiceAccount token that can only read metrics. The controllers, kubelets and control plane components authenticate
+# scrape requests through the API server.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

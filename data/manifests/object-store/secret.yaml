@@ -1,10 +1,12 @@
-# The object store, for ((terabytes)) TB by the plan. ((if own: Fill in its variables with envsubst. Apply it by hand or from a
-# secret store: its keys do not belong into the repository.)) ((if keyless: Fill in its variables with envsubst, in the
-# repository too: Argo CD applies it as it stands there.)) ((if aws: Access comes from the role of the service account.))
-# ((if gcp: Access comes from Workload Identity.)) ((if azure: Access comes from the identity of the machines, which needs the
-# role Storage Blob Data Contributor there.))
+# Thanos object storage configuration. The plan requires ((terabytes)) TB. ((if own: Do not commit the access keys.
+# Substitute the variables with envsubst, and apply the Secret manually or from a secret store.))
+# ((if keyless: Substitute the variables with envsubst and commit the result, because Argo CD applies the file as is.))
+# ((if aws: Thanos authenticates with the IAM role of its service account.)) ((if gcp: Thanos authenticates with
+# Workload Identity.)) ((if azure: Thanos authenticates with the identity of its nodes, which needs the Storage Blob
+# Data Contributor role on the storage account.))
 
-# Fields as Thanos' storage page lists them at v0.42.4. One's own is Nutanix Objects, or another store that speaks S3.
+# The fields follow the Thanos v0.42.4 storage documentation. On-premises storage is Nutanix Objects or another
+# S3-compatible store.
 apiVersion: v1
 kind: Secret
 type: Opaque

@@ -1,11 +1,13 @@
-# Without it all controllers share ((before)) seats of an API server; the managers' calls can fill ((wanted))((if enough: , so that
-# they need it only beside other busy controllers)). ((if managed: With it Cluster API has ((ownUnraised)) and the others fall to
-# ((sharedUnraised)), by the in-flight limits that Kubernetes comes with: the cloud may have set others.)) ((if ownControlPlane: With
-# it, and the in-flight limits of the API server's file, Cluster API has ((own)) and the others keep ((shared)); with the limits
-# left alone ((ownUnraised)), and the others fall to ((sharedUnraised)).))
+# A dedicated API Priority and Fairness level for Cluster API. Without it, all controllers share ((before)) seats per
+# API server. The Cluster API controllers can use up to ((wanted)) seats((if enough: , so they need this level only if
+# other controllers are also busy)). ((if managed: With this level and the default Kubernetes in-flight limits, Cluster
+# API gets ((ownUnraised)) seats and the other controllers drop to ((sharedUnraised)). Your cloud provider may use
+# different limits.)) ((if ownControlPlane: With this level and the in-flight limits in the generated kubeadm
+# configuration, Cluster API gets ((own)) seats and the other controllers keep ((shared)). With the default limits,
+# Cluster API gets ((ownUnraised)) and the other controllers drop to ((sharedUnraised)).))
 
-# The second schema comes before the first and puts the leases of the managers among those of all leaders: Kubernetes' own
-# knows the accounts of kube-system alone.
+# The second FlowSchema takes precedence over the first and assigns the controllers' lease requests to the
+# leader-election level. The built-in FlowSchema matches only service accounts in kube-system.
 apiVersion: ((api))
 kind: PriorityLevelConfiguration
 metadata:

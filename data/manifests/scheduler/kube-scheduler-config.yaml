@@ -1,4 +1,5 @@
-# For a cluster of ((nodes)) nodes, by --config of the scheduler.((if needless:  All else is the default: the file is not needed.))
+# kube-scheduler configuration for a cluster with ((nodes)) nodes. Pass it to the scheduler with
+# --config.((if needless:  At this size, the defaults are sufficient and this file is optional.))
 apiVersion: ((api))
 kind: KubeSchedulerConfiguration
 clientConnection:

@@ -1,4 +1,4 @@
-# Lets the certificates of the shard find their issuer under its new name.
+# Updates the shard's Certificates to reference the renamed Issuer.
 nameReference:
   - group: cert-manager.io
     kind: Issuer

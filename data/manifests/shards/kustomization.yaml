@@ -1,6 +1,6 @@
-# Managers of shard ((shard)): they watch ((watched)), where all of its clusters lie.
+# Controllers for shard ((shard)). They watch the ((watched)) namespace, which contains all of the shard's clusters.
 
-# Each has its lease in a namespace of its own. Certificates have to name their issuer by its new name.
+# Each shard keeps its leases in a separate namespace. Certificates must reference the renamed Issuer.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../../controllers/cluster-api]

@@ -1,4 +1,4 @@
-# For each shard the namespace of its clusters and the one of its managers, where their leases lie.
+# Two namespaces per shard: one for its clusters, and one for its controllers and their leases.
 ((each namespaces)):
   apiVersion: v1
   kind: Namespace

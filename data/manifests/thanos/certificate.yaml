@@ -1,4 +1,5 @@
-# The certificate that Thanos Query shows to the sidecars, by cert-manager and the Secret thanos-ca.
+# The client certificate that Thanos Query presents to the sidecars. cert-manager issues it from the CA in the thanos-ca
+# Secret.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:

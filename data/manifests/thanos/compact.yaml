@@ -1,5 +1,5 @@
-# Thanos compact. The flags are those of ((version)), by its documentation. ((if unpriced: The plan's bill
-# has no line for it: set its resources.))
+# Thanos Compactor. The flags follow the Thanos ((version)) documentation. ((if unpriced: The BOM does not include this
+# component, so set its resources yourself.))
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

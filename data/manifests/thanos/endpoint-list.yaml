@@ -1,4 +1,4 @@
-# What endpoints.yaml holds, as Thanos reads it.
+# The endpoint list that Thanos reads from endpoints.yaml.
 endpoints:
   - address: ((store))
   - ((each sidecars)):

@@ -1,6 +1,6 @@
-# Where Thanos Query asks: the store gateway for what is older than two hours, each sidecar for the rest, so that one
-# replica of a Prometheus fills the gaps of the other. The sidecar addresses are THANOS_SIDECARS_* in
-# values.sh. Thanos has taken certificates for single endpoints since v0.42.
+# The endpoints for Thanos Query. The Store Gateway serves data older than 2 hours, and the sidecars serve recent data.
+# Every sidecar is listed, so that Prometheus replicas fill each other's gaps. Set the sidecar addresses with
+# THANOS_SIDECARS_* in values.sh. Per-endpoint certificates require Thanos v0.42 or later.
 apiVersion: v1
 kind: ConfigMap
 metadata:

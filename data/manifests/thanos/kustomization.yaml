@@ -1,4 +1,4 @@
-# What runs in the cluster that keeps the metrics of all.
+# The Thanos components for the cluster that hosts centralized metrics.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: monitoring

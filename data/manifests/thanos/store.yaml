@@ -1,6 +1,6 @@
-# Thanos store. The flags are those of ((version)), by its documentation. ((if unpriced: The plan's bill
-# has no line for it: set its resources.)) ((if shares: Each block of the object store is held by two of the ((replicas)) stores,
-# so that one may be lost.))
+# Thanos Store Gateway. The flags follow the Thanos ((version)) documentation. ((if unpriced: The BOM does not include
+# this component, so set its resources yourself.)) ((if shares: Each block is served by two of the ((replicas))
+# replicas, so one replica can fail.))
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
