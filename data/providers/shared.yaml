@@ -1,7 +1,7 @@
-# What the YAML files of several providers have alike, and name by its anchor.
+# Fragments that several providers share through YAML anchors.
 
 - &endpoint {host: "${CONTROL_PLANE_ENDPOINT_HOST}", port: 6443}
-- &external {cloud-provider: external} # nodes wait for a cloud controller manager, which tells them their address and zone
+- &external {cloud-provider: external} # nodes wait for a cloud controller manager to set their address and zone
 - &kube-vip
   files:
     - path: /etc/kubernetes/manifests/kube-vip.yaml
@@ -49,7 +49,8 @@
               hostPath:
                 path: /etc/kubernetes/admin.conf
                 type: FileOrCreate
-  # The first control-plane node has rights before its role binding exists only by super-admin.conf (Kubernetes 1.29 on).
+  # Since Kubernetes 1.29, only super-admin.conf has permissions on the first control plane node until the role binding
+  # exists.
   preKubeadmCommands:
     - &as-super-admin "if [ -f /run/kubeadm/kubeadm.yaml ]; then sed -i 's#path: /etc/kubernetes/admin.conf#path: /etc/kubernetes/super-admin.conf#' /etc/kubernetes/manifests/kube-vip.yaml; fi"
   postKubeadmCommands:
@@ -57,22 +58,22 @@
 - &named-with-kube-vip
   control-plane:
     <<: *kube-vip
-    # Images without a host name of their own have one for all machines: kubeadm would register every node under it.
+    # Some images use the same hostname on every machine, so kubeadm would register all nodes under one name.
     preKubeadmCommands: [&hostname 'hostnamectl set-hostname "{{ ds.meta_data.hostname }}"', *as-super-admin]
   worker: {preKubeadmCommands: [*hostname]}
-- &host # the address of the API server, which each cluster has for itself: in the cluster, and in the pod that holds it
+- &host # the per-cluster API server address, set in the infrastructure cluster and in the kube-vip pod
   name: controlPlaneHost
   variable:
-    description: Address of the cluster's API server, one that nothing else has
+    description: Unused IP address for the cluster's API server
     value: ${CONTROL_PLANE_ENDPOINT_HOST}
   targets:
     - {in: cluster, path: /controlPlaneEndpoint/host}
     - in: control-plane
       path: /kubeadmConfigSpec/preKubeadmCommands/-
       template: "\"sed -i 's#CONTROL_PLANE_HOST#{{ .controlPlaneHost }}#' /etc/kubernetes/manifests/kube-vip.yaml\""
-- &on-control-plane # whose machines hold the rights
+- &on-control-plane # the control plane machines have the required permissions
   nodeSelector: {node-role.kubernetes.io/control-plane: ""}
   tolerations:
     - &control-plane-taint {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
     - &uninitialized {key: node.cloudprovider.kubernetes.io/uninitialized, value: "true", effect: NoSchedule}
-- &v1beta1 "The provider's template is of v1beta1, which Cluster API stops serving with v1.16, planned for April 2027. Before that, upgrade the provider, write these files for its version, run `clusters/upstream/build.sh` again, and write the clusters in Git anew."
+- &v1beta1 "The provider's template uses the v1beta1 API, which Cluster API v1.16 (planned for April 2027) will stop serving. Before then, upgrade the provider and regenerate these files for the new version. Then run `clusters/upstream/build.sh` again and regenerate the cluster manifests in Git."

@@ -1,10 +1,10 @@
-- {id: AWS_CCM_CHART_VERSION, about: Version of the chart of the cloud controller manager, optional: true}
-- {id: AWS_EBS_CSI_CHART_VERSION, about: Version of the chart for disks; the newest of the day where it is empty, optional: true}
-- {id: AWS_B64ENCODED_CREDENTIALS, about: "Keys for CAPA, where it can have no role; Cg== stands for none", find: clusterawsadm bootstrap credentials encode-as-profile, secret: true, value: "Cg=="}
-- {id: AWS_CONTROLLER_IAM_ROLE, about: Role of CAPA's service account on EKS, example: "arn:aws:iam::123456789012:role/capa", find: aws iam list-roles, optional: true}
-- {id: AWS_CONTROL_PLANE_MACHINE_TYPE, about: Instance type of control-plane machines, example: m6i.large}
-- {id: AWS_NODE_MACHINE_TYPE, about: Instance type of workers, example: m6i.xlarge}
-- {id: AWS_IMAGE_ACCOUNT, about: "Account that has your images, named capa-ami-*", example: "123456789012", find: aws sts get-caller-identity --query Account}
-- {id: AWS_REGION, about: Region of the clusters, example: eu-west-1, find: aws configure get region}
-- {id: AWS_SSH_KEY_NAME, about: Key pair of EC2 in that region, example: fleet, find: aws ec2 describe-key-pairs}
-- {id: KUBERNETES_AWS_CCM_VERSION, about: "Tag of the cloud controller manager, of the same minor as Kubernetes", example: "((workloadTo)).0"}
+- {id: AWS_CCM_CHART_VERSION, about: Cloud controller manager chart version, optional: true}
+- {id: AWS_EBS_CSI_CHART_VERSION, about: "EBS CSI driver chart version. If empty, the latest version is installed", optional: true}
+- {id: AWS_B64ENCODED_CREDENTIALS, about: "Base64-encoded credentials for CAPA, if it cannot use an IAM role. Cg== means no credentials", find: clusterawsadm bootstrap credentials encode-as-profile, secret: true, value: "Cg=="}
+- {id: AWS_CONTROLLER_IAM_ROLE, about: IAM role for the CAPA service account on EKS, example: "arn:aws:iam::123456789012:role/capa", find: aws iam list-roles, optional: true}
+- {id: AWS_CONTROL_PLANE_MACHINE_TYPE, about: Control plane instance type, example: m6i.large}
+- {id: AWS_NODE_MACHINE_TYPE, about: Worker instance type, example: m6i.xlarge}
+- {id: AWS_IMAGE_ACCOUNT, about: "ID of the AWS account that owns your capa-ami-* images", example: "123456789012", find: aws sts get-caller-identity --query Account}
+- {id: AWS_REGION, about: AWS region for the clusters, example: eu-west-1, find: aws configure get region}
+- {id: AWS_SSH_KEY_NAME, about: Name of an EC2 key pair in that region, example: fleet, find: aws ec2 describe-key-pairs}
+- {id: KUBERNETES_AWS_CCM_VERSION, about: Cloud controller manager image tag that matches the Kubernetes minor version, example: "((workloadTo)).0"}

@@ -1,8 +1,8 @@
-# Clusters on Azure by CAPZ. As CAPZ signs in without a password, azure.json holds none: the cloud provider takes the machine's
-# own identity. etcd has a disk of its own, as that of the system shares its operations with images and logs. Source: CAPZ
-# v1.26.0, templates.
+# Azure clusters with CAPZ. CAPZ authenticates without a client secret, so azure.json contains none and the cloud
+# provider uses the machine's identity. etcd has a dedicated disk, because the OS disk shares its IOPS with images and
+# logs. Source: CAPZ v1.26.0, templates.
 - id: AzureCluster
-  # CAPZ needs no password, and takes one all the same where the environment has it. Source: CAPZ, credentials.yaml.
+  # CAPZ needs no client secret, but uses the secret if it is set in the environment. Source: CAPZ, credentials.yaml.
   extras: {emptyVariables: [AZURE_CLIENT_SECRET_B64]}
   cluster:
     location: &location ${AZURE_LOCATION}
@@ -29,7 +29,7 @@
   kubeletArgs: *external
   controllerManagerArgs: {cloud-provider: external, allocate-node-cidrs: "false", cluster-name: "${CLUSTER_NAME}"}
   etcdDataDir: /var/lib/etcddisk/etcd
-  # What Azure's cloud provider reads: CAPZ makes a Secret of it for each template of machines.
+  # The Azure cloud provider configuration. CAPZ generates it as a Secret for each machine template.
   setup:
     control-plane:
       files:
@@ -47,7 +47,7 @@
           owner: root:root
           permissions: "0644"
           contentFrom: {secret: {name: "${CLUSTER_NAME}-worker-azure-json", key: worker-node-azure.json}}
-  # By what CAPZ signs in: as a workload identity, so that no other pod can.
+  # CAPZ authenticates with a workload identity, which no other pod can use.
   shared:
     - apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
       kind: AzureClusterIdentity
@@ -57,18 +57,18 @@
         tenantID: ${AZURE_TENANT_ID}
         clientID: ${AZURE_CLIENT_ID}
         ((since v1.11.0)): {type: WorkloadIdentity}
-        ((before v1.11.0)): # which knows the identity of its machines alone
+        ((before v1.11.0)): # these versions support only the machines' managed identity
           type: UserAssignedMSI
           resourceID: /subscriptions/${AZURE_SUBSCRIPTION_ID}/resourceGroups/${AZURE_IDENTITY_RESOURCE_GROUP}/providers/Microsoft.ManagedIdentity/userAssignedIdentities/${CLUSTER_IDENTITY_NAME}
   patches:
     - name: controlPlaneMachineType
-      variable: {description: Machine type of the control plane, value: "${AZURE_CONTROL_PLANE_MACHINE_TYPE}"}
+      variable: {description: Control plane machine type, value: "${AZURE_CONTROL_PLANE_MACHINE_TYPE}"}
       targets: [{in: control-plane-machines, path: /vmSize}]
     - name: workerMachineType
-      variable: {description: Machine type of the workers, value: "${AZURE_NODE_MACHINE_TYPE}"}
+      variable: {description: Worker machine type, value: "${AZURE_NODE_MACHINE_TYPE}"}
       targets: [{in: worker-machines, path: /vmSize}]
     - name: machineImage
-      variable: {description: Id of the image of all machines, value: "${AZURE_IMAGE_ID}"}
+      variable: {description: Image ID for all machines, value: "${AZURE_IMAGE_ID}"}
       targets: [{in: control-plane-machines, path: /image/id}, {in: worker-machines, path: /image/id}]
     - name: cluster-name
       targets:
@@ -95,27 +95,29 @@
       - {kind: AzureMachineTemplate, fields: {spec: {template: {spec: {image: {id: "${AZURE_IMAGE_ID}"}}}}}}
     leftOut: [{kind: AzureClusterIdentity}]
   storage: {driver: disk.csi.azure.com, comesWithCluster: true}
-  note: "AZURE_IMAGE_ID is the id of an image of your own for the Kubernetes version, in a gallery or by itself: CAPZ's reference images are for tests, and are deleted when their version is old. The identity of the control-plane machines needs the rights of the Azure cloud provider: to read and write machines, disks, networks and load balancers of the resource group."
+  note: "AZURE_IMAGE_ID is the ID of your own gallery image or managed image for your Kubernetes version. CAPZ's reference images are for testing only, and old versions are deleted. The control plane identity needs the permissions of the Azure cloud provider: read and write access to the VMs, disks, networks and load balancers in the resource group."
   needs:
-    - An image of your own for the Kubernetes version, as https://image-builder.sigs.k8s.io makes it. CAPZ's reference images are for tests, and are deleted when their version is old.
-    - "An issuer of the management cluster's service accounts that Azure can read: `az aks update --enable-oidc-issuer` on AKS, else https://azure.github.io/azure-workload-identity/docs/installation/self-managed-clusters/oidc-issuer.html. That holds for a cluster of `kind` too, and for the one that `management.sh` makes. By it `up.sh` lets the managers of CAPZ, and no other pod, sign in."
-    - "`az`, signed in as somebody who may define and assign roles. In the subscription the managers may only read sizes of machines, images and scale sets; an image in another one needs Reader for them. `cluster.sh` makes a resource group for each cluster, and gives the managers and the cluster's control plane rights over that alone: a cluster that is made without it gets no machines, unless you name identities with rights of their own in `variables.sh`."
-    - "A quota of vCPU for ((machines)) machines, of which a new subscription has too few for one cluster: `az vm list-usage --location LOCATION`."
+    - Your own machine image for your Kubernetes version, built with https://image-builder.sigs.k8s.io. CAPZ's reference images are for testing only, and old versions are deleted.
+    - "An OIDC issuer that Azure can reach, for the management cluster's service accounts. On AKS, run `az aks update --enable-oidc-issuer`. Otherwise, see https://azure.github.io/azure-workload-identity/docs/installation/self-managed-clusters/oidc-issuer.html. This also applies to a `kind` cluster and to the cluster that `management.sh` creates. `up.sh` uses the issuer so that only the CAPZ controllers can authenticate."
+    - "`az`, signed in as a user who can define and assign roles. At the subscription level, the controllers can only read VM sizes, images and scale sets. For an image in another subscription, grant them the Reader role. `cluster.sh` creates one resource group per cluster, and grants the controllers and the cluster's control plane access to that group only. A cluster created without `cluster.sh` gets no machines, unless you specify identities with the required permissions in `values.sh`."
+    - "A vCPU quota for ((machines)) machines. The default quota of a new subscription is too low for even one cluster. To check your quota, run `az vm list-usage --location LOCATION`."
   tools: [az]
   asks: [AZURE_CLIENT_ID, AZURE_IDENTITY_RESOURCE_GROUP, AZURE_LOCATION, AZURE_NODE_IDENTITY_NAME, AZURE_SUBSCRIPTION_ID, CLUSTER_IDENTITY_NAME]
-  findsImage: |- # az ends with 3 where a resource is not there
+  findsImage: |- # az exits with status 3 if the resource does not exist
     az resource show --ids "$AZURE_IMAGE_ID" --query id --output tsv || [[ $? == 3 ]]
   checks: |-
     issuer=$("$kubectl" get --raw /.well-known/openid-configuration | sed 's/.*"issuer":"\([^"]*\)".*/\1/')
     if [[ -z $AZURE_CLIENT_ID && $issuer == *kubernetes.default* ]]; then
-      lacks "an issuer of service accounts that Azure can read, which $issuer is not: README.md says how"
+      lacks "an OIDC issuer that Azure can reach. The current issuer, $issuer, is internal to the cluster (see README.md)."
     fi
-  # Outside the resource group of a cluster CAPZ lists sizes, names the image, reads and assigns the identity of machines, and for
-  # AKS lists the scale sets of a group that AKS makes later. A group that is there it neither changes nor deletes.
-  # Source: CAPZ v1.26.0, azure/services (resourceskus, identities, aso) and controllers/azuremanagedmachinepool_reconciler.go.
+  # Outside a cluster's resource group, CAPZ lists VM sizes, references the image, and reads and assigns the machine
+  # identity. For AKS, it also lists the scale sets in a group that AKS creates later. It never changes or deletes an
+  # existing group.
+  # Source: CAPZ v1.26.0, azure/services (resourceskus, identities, aso) and
+  # controllers/azuremanagedmachinepool_reconciler.go.
   signIn: |-
     if [[ -z $AZURE_CLIENT_ID ]]; then
-      say "An identity in Azure, for the managers of CAPZ alone"
+      say "Creating an Azure identity for the CAPZ controllers"
       group=(--subscription "$AZURE_SUBSCRIPTION_ID" --resource-group "$AZURE_IDENTITY_RESOURCE_GROUP")
       principal=$(az identity create "${group[@]}" --name "$CLUSTER_IDENTITY_NAME" --query principalId --output tsv)
       scope=/subscriptions/$AZURE_SUBSCRIPTION_ID
@@ -125,7 +127,7 @@
       [[ -n $role ]] || role=$(az role definition create --subscription "$AZURE_SUBSCRIPTION_ID" --query name --output tsv \
         --role-definition "{\"Name\": \"$name\", \"Actions\": [${reads%,}], \"AssignableScopes\": [\"$scope\"]}")
       az role assignment create --role "$role" --scope "$scope" --assignee-principal-type ServicePrincipal --assignee-object-id "$principal" --output none
-      for service in Compute Network ContainerService; do # which the managers may not do
+      for service in Compute Network ContainerService; do # the controllers cannot register resource providers
         az provider register --subscription "$AZURE_SUBSCRIPTION_ID" --namespace "Microsoft.$service"
       done
       for account in "${accounts[@]}" capz-system:azureserviceoperator-default; do
@@ -138,19 +140,19 @@
   beforeCluster: |-
     group=(--subscription "$AZURE_SUBSCRIPTION_ID" --resource-group "$AZURE_IDENTITY_RESOURCE_GROUP")
     scope=
-    # allow IDENTITY ROLE SCOPE; the resource group and the identity of a cluster stay when it is deleted
+    # allow IDENTITY ROLE SCOPE: assigns a role. Deleting a cluster does not delete its resource group or identity.
     allow() {
       principal=$(az identity show "${group[@]}" --name "$1" --query principalId --output tsv)
       az role assignment create --role "$2" --scope "$3" --assignee-principal-type ServicePrincipal --assignee-object-id "$principal" --output none
     }
     own_group() { az group create --subscription "$AZURE_SUBSCRIPTION_ID" --name "${AZURE_RESOURCE_GROUP:-$CLUSTER_NAME}" --location "$AZURE_LOCATION" --query id --output tsv; }
-    if ((control_planes > 0)) && [[ -z $AZURE_NODE_IDENTITY_NAME ]]; then # every pod on its control plane can use this identity
+    if ((control_planes > 0)) && [[ -z $AZURE_NODE_IDENTITY_NAME ]]; then # every pod on the control plane can use this identity
       AZURE_NODE_IDENTITY_NAME=$CLUSTER_NAME-cloud-provider
       scope=$(own_group)
       az identity create "${group[@]}" --name "$AZURE_NODE_IDENTITY_NAME" --output none
       allow "$AZURE_NODE_IDENTITY_NAME" Contributor "$scope"
     fi
-    if [[ -z $AZURE_CLIENT_ID ]]; then # the identity that up.sh has made
+    if [[ -z $AZURE_CLIENT_ID ]]; then # use the identity that up.sh created
       scope=${scope:-$(own_group)}
       allow "$CLUSTER_IDENTITY_NAME" Contributor "$scope"
       if ((control_planes > 0)); then
@@ -160,4 +162,4 @@
       AZURE_CLIENT_ID=$(az identity show "${group[@]}" --name "$CLUSTER_IDENTITY_NAME" --query clientId --output tsv)
     fi
     export AZURE_CLIENT_ID_USER_ASSIGNED_IDENTITY=$AZURE_CLIENT_ID
-  mtu: 1350 # its network splits larger packets, and drops parts that arrive out of order: CAPZ v1.26.0, calico.yaml
+  mtu: 1350 # Azure fragments larger packets and drops out-of-order fragments. Source: CAPZ v1.26.0, calico.yaml

@@ -1,14 +1,14 @@
-- {id: AZUREDISK_CSI_CHART_VERSION, about: Version of the chart for disks; the newest of the day where it is empty, optional: true}
-- {id: CLOUD_PROVIDER_AZURE_CHART_VERSION, about: Version of the chart of the cloud provider; the newest of the day where it is empty, optional: true}
-- {id: AZURE_CLIENT_ID, about: "Client id of an identity that somebody has made for CAPZ, with rights over the resource groups of the clusters; where it is empty, up.sh makes one", find: az identity list, optional: true}
-- {id: AZURE_NODE_IDENTITY_NAME, about: "Identity that somebody has made for control-plane machines; where it is empty, cluster.sh makes one for each cluster", find: az identity list, optional: true}
-- {id: AZURE_IDENTITY_RESOURCE_GROUP, about: "Resource group that is there, for the identities", example: fleet-identities, find: az group list}
-- {id: CLUSTER_IDENTITY_NAME, about: "Name of CAPZ's identity, in Azure and in the management cluster", example: cluster-api}
-- {id: AZURE_CONTROL_PLANE_MACHINE_TYPE, about: Size of control-plane machines, example: Standard_D2s_v5, find: az vm list-skus --location LOCATION}
-- {id: AZURE_NODE_MACHINE_TYPE, about: Size of workers, example: Standard_D4s_v5, find: az vm list-skus --location LOCATION}
-- {id: AZURE_IMAGE_ID, about: Id of your image for the Kubernetes version, example: "/subscriptions/ID/resourceGroups/GROUP/providers/Microsoft.Compute/images/NAME", find: az image list}
-- {id: AZURE_LOCATION, about: Region of the clusters, example: westeurope, find: az account list-locations}
-- {id: AZURE_SSH_PUBLIC_KEY_B64, about: "Public key for the machines, in base64", find: "base64 -w0 <~/.ssh/id_rsa.pub"}
-- {id: AZURE_STORAGE_ACCOUNT, about: Storage account in which Thanos keeps metrics, example: fleetmetrics, find: az storage account list}
-- {id: AZURE_SUBSCRIPTION_ID, about: Subscription of the clusters, find: az account show --query id}
-- {id: AZURE_TENANT_ID, about: Tenant of that subscription, find: az account show --query tenantId}
+- {id: AZUREDISK_CSI_CHART_VERSION, about: "Azure Disk CSI driver chart version. If empty, the latest version is installed", optional: true}
+- {id: CLOUD_PROVIDER_AZURE_CHART_VERSION, about: "Azure cloud provider chart version. If empty, the latest version is installed", optional: true}
+- {id: AZURE_CLIENT_ID, about: "Client ID of an existing identity for CAPZ, with access to the clusters' resource groups. If empty, up.sh creates an identity", find: az identity list, optional: true}
+- {id: AZURE_NODE_IDENTITY_NAME, about: "Name of an existing identity for the control plane machines. If empty, cluster.sh creates one identity per cluster", find: az identity list, optional: true}
+- {id: AZURE_IDENTITY_RESOURCE_GROUP, about: Existing resource group for the identities, example: fleet-identities, find: az group list}
+- {id: CLUSTER_IDENTITY_NAME, about: Name of the CAPZ identity in Azure and in the management cluster, example: cluster-api}
+- {id: AZURE_CONTROL_PLANE_MACHINE_TYPE, about: Control plane VM size, example: Standard_D2s_v5, find: az vm list-skus --location LOCATION}
+- {id: AZURE_NODE_MACHINE_TYPE, about: Worker VM size, example: Standard_D4s_v5, find: az vm list-skus --location LOCATION}
+- {id: AZURE_IMAGE_ID, about: Resource ID of the machine image for your Kubernetes version, example: "/subscriptions/ID/resourceGroups/GROUP/providers/Microsoft.Compute/images/NAME", find: az image list}
+- {id: AZURE_LOCATION, about: Azure region for the clusters, example: westeurope, find: az account list-locations}
+- {id: AZURE_SSH_PUBLIC_KEY_B64, about: Base64-encoded SSH public key for the machines, find: "base64 -w0 <~/.ssh/id_rsa.pub"}
+- {id: AZURE_STORAGE_ACCOUNT, about: Storage account for Thanos metrics, example: fleetmetrics, find: az storage account list}
+- {id: AZURE_SUBSCRIPTION_ID, about: ID of the subscription for the clusters, find: az account show --query id}
+- {id: AZURE_TENANT_ID, about: Tenant ID of that subscription, find: az account show --query tenantId}

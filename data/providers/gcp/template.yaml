@@ -1,4 +1,5 @@
-# Clusters on Compute Engine by CAPG. Source: CAPG v1.12.0, templates; v1.3.0 to v1.12.0, config/default/credentials.yaml.
+# Compute Engine clusters with CAPG. Source: CAPG v1.12.0, templates; v1.3.0 to v1.12.0,
+# config/default/credentials.yaml.
 - id: GCPCluster
   cluster:
     project: ${GCP_PROJECT}
@@ -12,7 +13,7 @@
   kubeletArgs: *external
   controllerManagerArgs: {cloud-provider: external, allocate-node-cidrs: "false"}
   setup:
-    control-plane: &cloud-config # without it the cloud controller manager knows the machines of its own zone alone
+    control-plane: &cloud-config # without this file, the cloud controller manager sees only the machines in its own zone
       files:
         - path: /etc/kubernetes/cloud.config
           owner: root:root
@@ -24,18 +25,18 @@
             multizone = true
   patches:
     - name: controlPlaneMachineType
-      variable: {description: Machine type of the control plane, value: "${GCP_CONTROL_PLANE_MACHINE_TYPE}"}
+      variable: {description: Control plane machine type, value: "${GCP_CONTROL_PLANE_MACHINE_TYPE}"}
       targets: [{in: control-plane-machines, path: /instanceType}]
     - name: workerMachineType
-      variable: {description: Machine type of the workers, value: "${GCP_NODE_MACHINE_TYPE}"}
+      variable: {description: Worker machine type, value: "${GCP_NODE_MACHINE_TYPE}"}
       targets: [{in: worker-machines, path: /instanceType}]
   upstream:
     later: *v1beta1
-    only: {api: v1beta1} # as are the changes below
+    only: {api: v1beta1} # the changes below also use v1beta1
     asks: [GCP_CONTROL_PLANE_MACHINE_TYPE, GCP_NETWORK_NAME, GCP_NODE_MACHINE_TYPE, GCP_PROJECT, GCP_REGION, IMAGE_ID]
     changes:
       - {kind: KubeadmControlPlane, fields: {spec: {kubeadmConfigSpec: *cloud-config}}}
-      # Its template names a cloud provider that is no part of Kubernetes from v1.31 on.
+      # The upstream template uses the in-tree cloud provider, which was removed in Kubernetes v1.31.
       - kind: KubeadmControlPlane
         version: v1beta1
         fields:
@@ -48,8 +49,9 @@
               joinConfiguration: *joining
       - {kind: KubeadmConfigTemplate, version: v1beta1, fields: {spec: {template: {spec: {joinConfiguration: *joining}}}}}
       - {kind: GCPMachineTemplate, fields: {spec: {template: {spec: {rootDeviceSize: ((diskGB))}}}}}
-  # Arguments as in CAPG's own tests (test/e2e/data/ccm at v1.12.0), image and roles as in cloud-provider-gcp,
-  # deploy/packages/default. Neither has a chart. The machines sign in by the service account that CAPG gives them.
+  # The arguments match CAPG's tests (test/e2e/data/ccm at v1.12.0). The image and roles match cloud-provider-gcp,
+  # deploy/packages/default. Neither project has a chart. Machines authenticate with the service account that CAPG
+  # assigns.
   shared:
     - apiVersion: addons.cluster.x-k8s.io/((api))
       kind: ClusterResourceSet
@@ -139,27 +141,28 @@
   findsImage: |-
     gcloud compute images list --project "$(cut -d / -f 2 <<<"$IMAGE_ID")" --no-standard-images --filter "name=${IMAGE_ID##*/} OR family=${IMAGE_ID##*/}" --format 'value(name)'
   storage: {driver: pd.csi.storage.gke.io, comesWithCluster: false, parameters: {type: pd-balanced}}
-  note: The image is built beforehand.
+  note: Build the machine image first.
   needs:
-    - An image for the Kubernetes version, as https://image-builder.sigs.k8s.io makes it.
-    - "A Cloud NAT in the network and region, as the machines have no public address and would pull no image: `gcloud compute routers create`, then `gcloud compute routers nats create --nat-all-subnet-ip-ranges --auto-allocate-nat-external-ips`."
-    - "A quota of vCPU for ((machines)) machines, of which a new project has too few for one cluster: `gcloud compute regions describe REGION`."
-    - "A service account for CAPG, without a key: `up.sh` lets the manager of CAPG, and no other pod, act as it by Workload Identity Federation. For that `gcloud` is signed in as somebody who may make pools of identities and give roles on the account. For clusters of GKE the account is Service Account Token Creator of itself."
+    - A machine image for your Kubernetes version, built with https://image-builder.sigs.k8s.io.
+    - "A Cloud NAT gateway in the network and region. The machines have no public IP addresses and cannot pull images without it. To create it, run `gcloud compute routers create`, then `gcloud compute routers nats create --nat-all-subnet-ip-ranges --auto-allocate-nat-external-ips`."
+    - "A vCPU quota for ((machines)) machines. The default quota of a new project is too low for even one cluster. To check your quota, run `gcloud compute regions describe REGION`."
+    - "A service account for CAPG. No key is needed: `up.sh` configures Workload Identity Federation so that only the CAPG controller can impersonate the account. Sign in to `gcloud` as a user who can create workload identity pools and grant roles on the account. For GKE clusters, the account needs the Service Account Token Creator role on itself."
   asks: [GCP_PROJECT, GCP_SERVICE_ACCOUNT]
   checks: |-
     [[ $GCP_B64ENCODED_CREDENTIALS$GCP_SERVICE_ACCOUNT != Cg== ]] || lacks "GCP_SERVICE_ACCOUNT, or a key in GCP_B64ENCODED_CREDENTIALS"
-    [[ $GCP_B64ENCODED_CREDENTIALS != Cg== ]] || command -v gcloud >/dev/null || lacks "the program gcloud"
-  # CAPG leaves its file to Google's libraries, which take an external account, and reads client_email from it for GKE. The token
-  # that every pod has would not do: it lasts a year, and Google takes none of more than a day.
+    [[ $GCP_B64ENCODED_CREDENTIALS != Cg== ]] || command -v gcloud >/dev/null || lacks "the gcloud command"
+  # CAPG passes its credentials file to Google's client libraries, which accept an external account. For GKE, it also
+  # reads client_email from the file. The default pod token cannot be used: it is valid for a year, and Google rejects
+  # tokens that are valid for more than a day.
   # Source: CAPG v1.13.1, cloud/scope; Google Cloud, Workload Identity Federation with Kubernetes.
   afterInstall: |-
-    if [[ $GCP_B64ENCODED_CREDENTIALS == Cg== ]]; then # no key: Google Cloud trusts tokens of this cluster
+    if [[ $GCP_B64ENCODED_CREDENTIALS == Cg== ]]; then # without a key, configure Google Cloud to trust this cluster's tokens
       pool=capg-$("$kubectl" get namespace kube-system -o jsonpath='{.metadata.uid}' | cut -c 1-8)
       pools() { gcloud iam workload-identity-pools "$@" --project "$GCP_PROJECT" --location global; }
       pools describe "$pool" >/dev/null 2>&1 || pools create "$pool"
       issuer=$("$kubectl" get --raw /.well-known/openid-configuration | sed 's/.*"issuer":"\([^"]*\)".*/\1/')
       trust=(cluster --workload-identity-pool "$pool" --issuer-uri "$issuer" --attribute-mapping google.subject=assertion.sub)
-      if [[ $issuer == *kubernetes.default* ]]; then trust+=(--jwk-json-path /dev/stdin); fi # which Google cannot reach
+      if [[ $issuer == *kubernetes.default* ]]; then trust+=(--jwk-json-path /dev/stdin); fi # Google cannot reach this issuer
       keys=$("$kubectl" get --raw /openid/v1/jwks)
       pools providers update-oidc "${trust[@]}" <<<"$keys" 2>/dev/null || pools providers create-oidc "${trust[@]}" <<<"$keys"
       pool=//iam.googleapis.com/$(pools describe "$pool" --format 'value(name)')

@@ -1,5 +1,5 @@
-# Clusters in Hetzner Cloud by CAPH, each with a load balancer and a token of its own, as the limit of calls is one of a project.
-# Source: CAPH v1.0.12 and v1.1.8, templates/cluster-templates.
+# Hetzner Cloud clusters with CAPH. Each cluster has its own load balancer and its own token, because the API rate limit
+# applies per project. Source: CAPH v1.0.12 and v1.1.8, templates/cluster-templates.
 - id: HetznerCluster
   cluster:
     hcloudNetwork: {enabled: false}
@@ -21,13 +21,13 @@
     stringData: {token: "${HCLOUD_TOKEN}"}
   patches:
     - name: controlPlaneMachineType
-      variable: {description: Server type of the control plane, value: "${HCLOUD_CONTROL_PLANE_MACHINE_TYPE}"}
+      variable: {description: Control plane server type, value: "${HCLOUD_CONTROL_PLANE_MACHINE_TYPE}"}
       targets: [{in: control-plane-machines, path: /type}]
     - name: workerMachineType
-      variable: {description: Server type of the workers, value: "${HCLOUD_WORKER_MACHINE_TYPE}"}
+      variable: {description: Worker server type, value: "${HCLOUD_WORKER_MACHINE_TYPE}"}
       targets: [{in: worker-machines, path: /type}]
     - name: machineImage
-      variable: {description: Label caph-image-name of the snapshot of all machines, value: "${HCLOUD_IMAGE_NAME}"}
+      variable: {description: Value of the caph-image-name label on the snapshot for all machines, value: "${HCLOUD_IMAGE_NAME}"}
       targets: [{in: control-plane-machines, path: /imageName}, {in: worker-machines, path: /imageName}]
     - name: credentials
       targets: [{in: cluster, path: /hetznerSecretRef/name, template: "{{ .builtin.cluster.name }}-hcloud"}]
@@ -37,13 +37,13 @@
     lacksCredentials: true
     changes:
       - {kind: HetznerCluster, fields: {spec: {hetznerSecretRef: *token, hcloudPlacementGroups: *spread}}}
-      # A placement group takes ten servers: the eleventh worker would never be made.
+      # A placement group is limited to 10 servers, so an 11th worker would never be created.
       - {kind: HCloudMachineTemplate, name: .*-md-0, fields: {spec: {template: {spec: {placementGroupName: null}}}}}
     leftOut: [{kind: MachineHealthCheck, name: .*-unhealthy-5m}, {kind: HCloudRemediationTemplate}]
   storage: {driver: csi.hetzner.cloud, comesWithCluster: true}
-  note: The snapshot of the machines is made beforehand, with kubeadm and containerd. They have public addresses, and no firewall.
+  note: Create the machine snapshot first, with kubeadm and containerd installed. The machines have public IP addresses and no firewall.
   needs:
-    - An image for the Kubernetes version where `values.sh` asks for one, as a snapshot of https://image-builder.sigs.k8s.io; CAPH's own template installs Kubernetes on Ubuntu at each start.
-    - A firewall of the project for the label `machine_type`, as the machines have public addresses.
+    - If `values.sh` requires an image, a snapshot for your Kubernetes version, built with https://image-builder.sigs.k8s.io. The upstream CAPH template instead installs Kubernetes on Ubuntu whenever it starts a machine.
+    - A firewall in the project that selects the `machine_type` label, because the machines have public IP addresses.
   later:
-    - Hetzner answers 3,600 calls an hour for a project. Export the HCLOUD_TOKEN of another project for further clusters, and never change that of a cluster which runs.
+    - Hetzner limits each project to 3,600 API requests per hour. For additional clusters, export the `HCLOUD_TOKEN` of another project. Never change the token of a running cluster.

@@ -1,8 +1,8 @@
-- {id: HCLOUD_TOKEN, about: "Token that may read and write the project of a cluster; each cluster can have another", secret: true}
-- {id: HCLOUD_REGION, about: Location of the machines, example: nbg1, find: hcloud location list}
-- {id: HCLOUD_SSH_KEY, about: Name of a key in the project, example: fleet, find: hcloud ssh-key list}
-- {id: HCLOUD_CONTROL_PLANE_MACHINE_TYPE, about: Type of control-plane machines, example: ccx23, find: hcloud server-type list}
-- {id: HCLOUD_WORKER_MACHINE_TYPE, about: Type of workers, example: ccx33, find: hcloud server-type list}
-- {id: HCLOUD_IMAGE_NAME, about: "Value of the label caph-image-name on a snapshot for the Kubernetes version", example: ubuntu-2404-kube-((workloadTo)).1, find: hcloud image list --type snapshot}
-- {id: HCLOUD_CCM_CHART_VERSION, about: Version of the chart of the cloud controller manager, optional: true}
-- {id: HCLOUD_CSI_CHART_VERSION, about: Version of the chart of the driver for volumes, optional: true}
+- {id: HCLOUD_TOKEN, about: API token with read and write access to the cluster's project. Each cluster can use a different token, secret: true}
+- {id: HCLOUD_REGION, about: Location for the machines, example: nbg1, find: hcloud location list}
+- {id: HCLOUD_SSH_KEY, about: Name of an SSH key in the project, example: fleet, find: hcloud ssh-key list}
+- {id: HCLOUD_CONTROL_PLANE_MACHINE_TYPE, about: Control plane server type, example: ccx23, find: hcloud server-type list}
+- {id: HCLOUD_WORKER_MACHINE_TYPE, about: Worker server type, example: ccx33, find: hcloud server-type list}
+- {id: HCLOUD_IMAGE_NAME, about: Value of the caph-image-name label on the snapshot for your Kubernetes version, example: ubuntu-2404-kube-((workloadTo)).1, find: hcloud image list --type snapshot}
+- {id: HCLOUD_CCM_CHART_VERSION, about: Cloud controller manager chart version, optional: true}
+- {id: HCLOUD_CSI_CHART_VERSION, about: CSI driver chart version, optional: true}

@@ -1,6 +1,6 @@
-# Simulated clusters as a provider of their own, to v1.9. Times are those of upstream's own template for tests. The controller
-# writes into the annotations of a cluster, and fails for ever where there are none: server-side apply leaves none other than
-# kubectl's own. Seen with Cluster API v1.14.0.
+# Simulated clusters as a separate provider, through v1.9. The timings match the upstream test template. The controller
+# writes to the cluster's annotations and fails permanently if there are none, as is the case after a server-side apply.
+# Observed with Cluster API v1.14.0.
 - id: InMemoryCluster
   cluster: {}
   annotations: &simulated {simulated: "true"}
@@ -12,10 +12,10 @@
         apiServer: *in-2s
         etcd: *in-2s
     worker: {behaviour: &simulated-worker {vm: *in-10s, node: *in-2s}}
-  kubeletArgs: &not-empty {node-labels: simulated=true} # Cluster API refuses templates of a ClusterClass that hold nothing
-  note: Clusters without machines, to test the managers with. Install with clusterctl init --infrastructure in-memory.
+  kubeletArgs: &not-empty {node-labels: simulated=true} # Cluster API rejects empty ClusterClass templates
+  note: These simulated clusters have no real machines and are for testing the controllers. Install the provider with clusterctl init --infrastructure in-memory.
 
-# Simulated clusters as a backend of the development provider, from v1.10 on.
+# Simulated clusters as a backend of the development provider, in v1.10 and later.
 - id: DevCluster
   cluster: {backend: {inMemory: {}}}
   annotations: *simulated
@@ -23,4 +23,4 @@
     control-plane: {backend: {inMemory: *simulated-control-plane}}
     worker: {backend: {inMemory: *simulated-worker}}
   kubeletArgs: *not-empty
-  note: Clusters without machines, to test the managers with. Install with clusterctl init --infrastructure docker.
+  note: These simulated clusters have no real machines and are for testing the controllers. Install the provider with clusterctl init --infrastructure docker.

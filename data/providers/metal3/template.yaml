@@ -1,4 +1,5 @@
-# CAPM3 finds the node of a machine by a label with the host's uid, which the kubelet gets from the metadata of the host.
+# CAPM3 matches a node to its machine by a label that contains the host UID. The kubelet reads the UID from the host
+# metadata.
 # Source: CAPM3 v1.13, docs/deployment_workflow.md and examples/clusterctl-templates.
 - id: Metal3Cluster
   extras: {ipam: {name: metal3, namespace: metal3-ipam-system, since: v1.10.0}}
@@ -24,7 +25,7 @@
   kubeletArgs: {node-labels: "metal3.io/uuid={{ ds.meta_data.uuid }}"}
   setup:
     control-plane: *kube-vip
-  # What the metadata and the network of machines are made of: addresses from pools of your own go here.
+  # Templates for machine metadata and network data. Add addresses from your own IP pools here.
   beside:
     - {apiVersion: ((apiVersion)), kind: Metal3DataTemplate, metadata: {name: "${CLUSTER_NAME}-control-plane-data"}, spec: {clusterName: "${CLUSTER_NAME}"}}
     - {apiVersion: ((apiVersion)), kind: Metal3DataTemplate, metadata: {name: "${CLUSTER_NAME}-worker-data"}, spec: {clusterName: "${CLUSTER_NAME}"}}
@@ -58,17 +59,19 @@
       POD_CIDR: '["192.168.0.0/16"]'
       CTLPLANE_KUBEADM_EXTRA_CONFIG: ""
       WORKERS_KUBEADM_EXTRA_CONFIG: ""
-    changes: # it leaves the address of the API server to whoever uses it
+    changes: # the upstream template does not provide an API server address
       - {kind: KubeadmControlPlane, fields: {spec: {kubeadmConfigSpec: *kube-vip}}}
-  note: As many BareMetalHosts as machines have to be available in the namespace of the cluster. Unhealthy hosts are rebooted before they are replaced.
+  note: The cluster's namespace must have one available BareMetalHost per machine. Unhealthy hosts are rebooted before they are replaced.
   needs:
-    - An image for the Kubernetes version on a web server that Ironic reaches, and as many available BareMetalHosts as a cluster has machines, all in one of the namespaces of the clusters. Make that namespace and its hosts once the operator runs. `up.sh` looks for them, and `cluster.sh` takes a namespace that has them.
+    - A machine image for your Kubernetes version, on a web server that Ironic can reach.
+    - One available BareMetalHost per machine in the cluster, all in the same cluster namespace. Create the namespace and its hosts after the operator is running. `up.sh` checks for the hosts, and `cluster.sh` selects a namespace that has enough of them.
   findsImage: >-
     status=$(curl --silent --head --location --max-time 20 --output /dev/null --write-out '%{http_code}' "$IMAGE_URL") &&
     case $status in 200) echo "$IMAGE_URL" ;; 404 | 410) ;; *) false ;; esac
   # Source: CAPM3 and ip-address-manager v1.13.2, main.go and config/rbac.
   afterInstall: |-
-    # As shipped neither CAPM3 nor its provider of addresses takes a lease, by which backup/hold-managers.sh holds them.
+    # Enable leader election for CAPM3 and its IPAM provider. It is off by default, and backup/hold-managers.sh needs
+    # it.
     ipam=$("$kubectl" get deployments --all-namespaces --field-selector metadata.name=ipam-controller-manager -o jsonpath='{.items[0].metadata.namespace}')
     "$kubectl" -n "$ipam" create role ipam-leases --verb get,create,update --resource leases.coordination.k8s.io --dry-run=client -o yaml | "${apply[@]}" -f -
     "$kubectl" -n "$ipam" create rolebinding ipam-leases --role ipam-leases --serviceaccount "$ipam:ipam-manager" --dry-run=client -o yaml | "${apply[@]}" -f -
@@ -80,4 +83,4 @@
   room:
     test: >-
       (($("$kubectl" -n "$one" get baremetalhosts.metal3.io -o jsonpath='{range .items[*]}{.status.provisioning.state}{.spec.consumerRef.name}{"\n"}{end}' | grep -cx available || true) >= control_planes + workers))
-    otherwise: "No namespace has $((control_planes + workers)) available BareMetalHosts, which have to be in that of their cluster: ${namespaces[*]}"
+    otherwise: "No namespace has $((control_planes + workers)) available BareMetalHosts. Hosts must be in the same namespace as their cluster. Namespaces checked: ${namespaces[*]}"

@@ -1,2 +1,2 @@
-- {id: IMAGE_URL, about: Where Ironic fetches the qcow2 image for the Kubernetes version, example: "http://10.0.0.2/images/node.qcow2"}
-- {id: IMAGE_CHECKSUM, about: "SHA-256 of that image, or the address of a file with it", find: sha256sum node.qcow2}
+- {id: IMAGE_URL, about: URL from which Ironic downloads the qcow2 image for your Kubernetes version, example: "http://10.0.0.2/images/node.qcow2"}
+- {id: IMAGE_CHECKSUM, about: "SHA-256 checksum of that image, or the URL of a checksum file", find: sha256sum node.qcow2}

@@ -1,3 +1,3 @@
-- id: bootstrap/nutanix # which has one template for all machines
+- id: bootstrap/nutanix # CAPX uses one template for all machines
   objects:
     - {kind: NutanixMachineTemplate, fields: {spec: {template: {spec: {vcpusPerSocket: 1, vcpuSockets: ((mostVcpu)), memorySize: ((mostGiB))Gi, systemDiskSize: ((diskGB))Gi}}}}}

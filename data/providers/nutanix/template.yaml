@@ -1,5 +1,6 @@
-# CAPX; kube-vip holds the address of the API server. vCPUs and memory are those of CAPX's own template, as the plan sizes no
-# workload machines. Source: CAPX v1.10.3, templates; v1.4.0 to v1.10.3, config/manager/manager.yaml.
+# Nutanix clusters with CAPX. kube-vip provides the API server address. vCPU and memory match the upstream CAPX
+# template, because the plan does not size workload machines. Source: CAPX v1.10.3, templates; v1.4.0 to v1.10.3,
+# config/manager/manager.yaml.
 - id: NutanixCluster
   cluster:
     controlPlaneEndpoint: *endpoint
@@ -35,12 +36,12 @@
   patches:
     - *host
     - name: prismCentral
-      variable: {description: Address of Prism Central, value: "${NUTANIX_ENDPOINT}"}
+      variable: {description: Prism Central address, value: "${NUTANIX_ENDPOINT}"}
       targets: [{in: cluster, path: /prismCentral/address}]
-    - name: machineImage # each cluster chooses it, as it is made for one version of Kubernetes
-      variable: {description: Name of the image of all machines, value: "${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME}"}
+    - name: machineImage # set per cluster, because an image is built for one Kubernetes version
+      variable: {description: Image name for all machines, value: "${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME}"}
       targets: [{in: control-plane-machines, path: /image/name}, {in: worker-machines, path: /image/name}]
-    - name: credentials # each cluster signs in by a Secret of its own
+    - name: credentials # each cluster authenticates with its own Secret
       targets: [{in: cluster, path: /prismCentral/credentialRef/name, template: "{{ .builtin.cluster.name }}"}]
   upstream:
     asks: [NUTANIX_ENDPOINT, NUTANIX_PASSWORD, NUTANIX_PRISM_ELEMENT_CLUSTER_NAME, NUTANIX_SSH_AUTHORIZED_KEY, NUTANIX_SUBNET_NAME, NUTANIX_USER]
@@ -49,7 +50,8 @@
       NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME: ${NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME}
       NUTANIX_SYSTEMDISK_SIZE: ((diskGB))Gi
     changes:
-      # Its template v1.10.3 has a flag that no controller manager starts with, and taints behind a feature gate.
+      # The v1.10.3 template sets a flag that prevents kube-controller-manager from starting, and taints that need a
+      # feature gate.
       - kind: KubeadmControlPlane
         version: v1beta2
         fields:
@@ -57,7 +59,8 @@
             kubeadmConfigSpec:
               clusterConfiguration: {controllerManager: {extraArgs: [{name: cloud-provider, value: external}]}}
             machineTemplate: {spec: {taints: null}}
-      # Its set is for all clusters with a label, and names a ConfigMap that its template does not have.
+      # The upstream ClusterResourceSet selects every cluster with a shared label, and references a ConfigMap that the
+      # template lacks.
       - kind: ClusterResourceSet
         fields:
           spec:
@@ -67,17 +70,17 @@
               - {kind: Secret, name: "${CLUSTER_NAME}-nutanix-ccm-secret"}
     bringsCloudProvider: true
     leftOut: [{kind: MachineHealthCheck, name: .*-mhc}]
-  # As CAPX asks for it (v1.10.3, controllers/helpers.go). curl reads the password with the backslashes that JSON needs.
+  # Uses the same query as CAPX (v1.10.3, controllers/helpers.go). curl accepts the JSON-escaped password.
   findsImage: >-
     curl --silent --fail --max-time 20 --config - --get --data-urlencode "\$filter=name eq '$NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME'"
     "https://$NUTANIX_ENDPOINT:9440/api/vmm/v4.0/content/images" <<<"user = \"$NUTANIX_USER:$NUTANIX_PASSWORD\"" | sed -n '/"extId"/p'
   storage: {driver: csi.nutanix.com, comesWithCluster: false}
   note: Nodes stay tainted until the Nutanix cloud controller manager runs in the cluster.
   needs:
-    - An image for the Kubernetes version in Prism Central, as https://image-builder.sigs.k8s.io makes it, and a subnet that hands out addresses.
+    - A machine image for your Kubernetes version in Prism Central, built with https://image-builder.sigs.k8s.io, and a subnet that assigns IP addresses.
   manager:
     variables: [NUTANIX_USER, NUTANIX_PASSWORD]
     others: [NUTANIX_ENDPOINT]
     commands:
-      - '# NUTANIX_PASSWORD becomes a part of JSON: put a backslash before each quote (") and backslash that it has'
+      - '# NUTANIX_PASSWORD is embedded in JSON. Escape each double quote (") and backslash with a backslash.'
     secret: {name: capx-nutanix-creds, stringData: *prism}

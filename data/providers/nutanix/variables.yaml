@@ -1,7 +1,7 @@
-- {id: NUTANIX_ENDPOINT, about: "Name or address of Prism Central, without https:// and port", example: prism.example.com}
-- {id: NUTANIX_USER, about: User of Prism Central who may make machines, secret: true}
-- {id: NUTANIX_PASSWORD, about: Password of that user, secret: true}
-- {id: NUTANIX_PRISM_ELEMENT_CLUSTER_NAME, about: "Cluster of Prism Element that runs the machines, as Prism Central lists it", example: pe-1}
-- {id: NUTANIX_SUBNET_NAME, about: "Subnet of the machines, as Prism Central lists it", example: kubernetes}
-- {id: NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME, about: "Image for the Kubernetes version, as Prism Central lists it", example: ubuntu-2404-kube-((workloadTo)).1}
-- {id: NUTANIX_SSH_AUTHORIZED_KEY, about: Public key for the machines, find: "cat ~/.ssh/id_ed25519.pub"}
+- {id: NUTANIX_ENDPOINT, about: "Prism Central hostname or IP address, without https:// or a port", example: prism.example.com}
+- {id: NUTANIX_USER, about: Prism Central user with permission to create VMs, secret: true}
+- {id: NUTANIX_PASSWORD, about: Password for that user, secret: true}
+- {id: NUTANIX_PRISM_ELEMENT_CLUSTER_NAME, about: "Name of the Prism Element cluster that runs the machines, as shown in Prism Central", example: pe-1}
+- {id: NUTANIX_SUBNET_NAME, about: "Name of the subnet for the machines, as shown in Prism Central", example: kubernetes}
+- {id: NUTANIX_MACHINE_TEMPLATE_IMAGE_NAME, about: "Name of the machine image for your Kubernetes version, as shown in Prism Central", example: ubuntu-2404-kube-((workloadTo)).1}
+- {id: NUTANIX_SSH_AUTHORIZED_KEY, about: SSH public key for the machines, find: "cat ~/.ssh/id_ed25519.pub"}

@@ -1,5 +1,5 @@
-# Clusters on Oracle Cloud by CAPOCI, each with a VCN and a network load balancer of its own. Machines have the memory that their shape
-# has by default for their OCPUs. Source: CAPOCI v0.21.0 to v0.24.0, templates and config/default/credentials.yaml.
+# Oracle Cloud clusters with CAPOCI. Each cluster has its own VCN and network load balancer. Machines get the shape's
+# default memory for their OCPU count. Source: CAPOCI v0.21.0 to v0.24.0, templates and config/default/credentials.yaml.
 - id: OCICluster
   cluster: {compartmentId: "${OCI_COMPARTMENT_ID}"}
   machines:
@@ -16,7 +16,7 @@
   isRouted: true
   patches:
     - name: machineImage
-      variable: {description: OCID of the image of all machines, value: "${OCI_IMAGE_ID}"}
+      variable: {description: Image OCID for all machines, value: "${OCI_IMAGE_ID}"}
       targets: [{in: control-plane-machines, path: /imageId}, {in: worker-machines, path: /imageId}]
   upstream:
     later: *v1beta1
@@ -30,7 +30,8 @@
       NODE_MACHINE_COUNT: "1" # the plan sets the replicas
     changes:
       - {kind: OCIMachineTemplate, fields: {spec: {template: {spec: {bootVolumeSizeInGBs: *boot}}}}}
-  # Settings as in CAPOCI's template oci-addons; image, arguments and rights as in oci-cloud-controller-manager v1.35.0, which has no chart.
+  # The settings match CAPOCI's oci-addons template. The image, arguments and RBAC match oci-cloud-controller-manager
+  # v1.35.0, which has no chart.
   shared:
     - apiVersion: addons.cluster.x-k8s.io/((api))
       kind: ClusterResourceSet
@@ -97,12 +98,12 @@
           metadata: {name: oci-cloud-controller-manager}
           roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:cloud-controller-manager"}
           subjects: [{kind: ServiceAccount, name: cloud-controller-manager, namespace: kube-system}]
-  beforeCluster: export NODE_MACHINE_COUNT=$workers # as CAPOCI's template of OKE calls them
+  beforeCluster: export NODE_MACHINE_COUNT=$workers # the variable name in CAPOCI's OKE template
   storage: {driver: blockvolume.csi.oraclecloud.com, comesWithCluster: false}
-  note: The image is built beforehand. The subnet that CAPOCI makes for a control plane has five addresses, which do for three machines.
+  note: Build the machine image first. The control plane subnet that CAPOCI creates has five IP addresses, which is enough for three machines.
   needs:
-    - An image for the Kubernetes version, as https://image-builder.sigs.k8s.io makes it.
-    - "A dynamic group of the machines of the compartment that may `read instance-family` and `use virtual-network-family` there: the cloud controller manager signs in as its machine."
+    - A machine image for your Kubernetes version, built with https://image-builder.sigs.k8s.io.
+    - "A dynamic group for the instances in the compartment, with permission to `read instance-family` and `use virtual-network-family` in that compartment. The cloud controller manager authenticates as an instance principal."
   manager:
     variables: [OCI_USER_ID_B64, OCI_CREDENTIALS_FINGERPRINT_B64, OCI_CREDENTIALS_KEY_B64]
     others: [OCI_TENANCY_ID_B64, OCI_REGION_B64]

@@ -1,12 +1,12 @@
-- {id: OCI_TENANCY_ID_B64, about: "OCID of the tenancy, in base64", find: "printf %s OCID | base64 -w 0"}
-- {id: OCI_REGION_B64, about: "Region, in base64", example: dXMtYXNoYnVybi0x, find: "printf %s us-ashburn-1 | base64"}
-- {id: OCI_USER_ID_B64, about: "OCID of a user who may manage instances, networks and load balancers, in base64", secret: true}
-- {id: OCI_CREDENTIALS_FINGERPRINT_B64, about: "Fingerprint of that user's API key, in base64", secret: true}
-- {id: OCI_CREDENTIALS_KEY_B64, about: "The private key, without a passphrase, in base64", find: "base64 -w 0 <~/.oci/oci_api_key.pem", secret: true}
-- {id: OCI_COMPARTMENT_ID, about: OCID of the compartment of the clusters, find: oci iam compartment list}
-- {id: OCI_IMAGE_ID, about: OCID of the image for the Kubernetes version, find: oci compute image list --compartment-id OCID}
-- {id: OCI_SSH_KEY, about: Public key for the machines, find: "cat ~/.ssh/id_ed25519.pub"}
-- {id: OCI_SHAPE, about: Flexible shape of all machines, value: VM.Standard.E5.Flex, find: oci compute shape list --compartment-id OCID}
-- {id: OCI_CONTROL_PLANE_OCPUS, about: "OCPUs of a control-plane machine, each two vCPU", value: "2"}
-- {id: OCI_WORKER_OCPUS, about: OCPUs of a worker, value: "4"}
-- {id: OCI_CCM_VERSION, about: "Version of the cloud controller manager, of the minor of Kubernetes", optional: true}
+- {id: OCI_TENANCY_ID_B64, about: Base64-encoded tenancy OCID, find: "printf %s OCID | base64 -w 0"}
+- {id: OCI_REGION_B64, about: Base64-encoded region, example: dXMtYXNoYnVybi0x, find: "printf %s us-ashburn-1 | base64"}
+- {id: OCI_USER_ID_B64, about: "Base64-encoded OCID of a user with permission to manage instances, networks and load balancers", secret: true}
+- {id: OCI_CREDENTIALS_FINGERPRINT_B64, about: Base64-encoded fingerprint of that user's API key, secret: true}
+- {id: OCI_CREDENTIALS_KEY_B64, about: "Base64-encoded private API key, without a passphrase", find: "base64 -w 0 <~/.oci/oci_api_key.pem", secret: true}
+- {id: OCI_COMPARTMENT_ID, about: OCID of the compartment for the clusters, find: oci iam compartment list}
+- {id: OCI_IMAGE_ID, about: OCID of the machine image for your Kubernetes version, find: oci compute image list --compartment-id OCID}
+- {id: OCI_SSH_KEY, about: SSH public key for the machines, find: "cat ~/.ssh/id_ed25519.pub"}
+- {id: OCI_SHAPE, about: Flexible shape for all machines, value: VM.Standard.E5.Flex, find: oci compute shape list --compartment-id OCID}
+- {id: OCI_CONTROL_PLANE_OCPUS, about: OCPUs per control plane machine (1 OCPU is 2 vCPU), value: "2"}
+- {id: OCI_WORKER_OCPUS, about: OCPUs per worker, value: "4"}
+- {id: OCI_CCM_VERSION, about: Cloud controller manager version that matches the Kubernetes minor version, optional: true}

@@ -1,8 +1,8 @@
-# Clusters on OpenStack by CAPO, each with a network and a load balancer of its own. The machines of a cluster reach each other
-# on every port, as network plugins need several. A /24, as in CAPO's template, ends at 250 machines. Source: CAPO v0.14.7,
-# templates and external-cloud-provider.
+# OpenStack clusters with CAPO. Each cluster has its own network and load balancer. All ports are open between the
+# machines in a cluster, because network plugins need several. The /24 subnet in the upstream template is limited to 250
+# machines. Source: CAPO v0.14.7, templates and external-cloud-provider.
 - id: OpenStackCluster
-  # CAPO does not start without the definitions of this controller. Source: CAPO, clusteropenstack/configuration.md.
+  # CAPO does not start without this controller's CRDs. Source: CAPO, clusteropenstack/configuration.md.
   extras: {operatorReleases: "https://github.com/k-orc/openstack-resource-controller/releases/download"}
   cluster:
     identityRef: {name: "${CLUSTER_NAME}-cloud-config", cloudName: "${OPENSTACK_CLOUD}"}
@@ -22,7 +22,7 @@
   nodeName: "{{ local_hostname }}"
   kubeletArgs: {cloud-provider: external, provider-id: "openstack:///'{{ instance_id }}'"}
   controllerManagerArgs: *external
-  shared: # what the cloud controller manager signs in with: a set brings it to each cluster
+  shared: # cloud controller manager credentials, which a ClusterResourceSet delivers to each cluster
     - apiVersion: addons.cluster.x-k8s.io/((api))
       kind: ClusterResourceSet
       metadata: {name: openstack-cloud-config}
@@ -47,10 +47,10 @@
     data: {clouds.yaml: "${OPENSTACK_CLOUD_YAML_B64}", cacert: "${OPENSTACK_CLOUD_CACERT_B64}"}
   patches:
     - name: controlPlaneMachineType
-      variable: {description: Machine type of the control plane, value: "${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR}"}
+      variable: {description: Control plane machine type, value: "${OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR}"}
       targets: [{in: control-plane-machines, path: /flavor}]
     - name: workerMachineType
-      variable: {description: Machine type of the workers, value: "${OPENSTACK_NODE_MACHINE_FLAVOR}"}
+      variable: {description: Worker machine type, value: "${OPENSTACK_NODE_MACHINE_FLAVOR}"}
       targets: [{in: worker-machines, path: /flavor}]
     - name: credentials
       targets: [{in: cluster, path: /identityRef/name, template: "{{ .builtin.cluster.name }}-cloud-config"}]
@@ -62,8 +62,9 @@
   findsImage: |-
     openstack --os-cloud "$OPENSTACK_CLOUD" image list --name "$OPENSTACK_IMAGE_NAME" --format value --column ID
   storage: {driver: cinder.csi.openstack.org, comesWithCluster: true}
-  note: The load balancer is Octavia's. The flavor of the control plane needs a fast disk, as etcd writes to that of the system.
+  note: The load balancer requires Octavia. The control plane flavor needs a fast disk, because etcd writes to the root disk.
   needs:
-    - An image for the Kubernetes version in Glance, as https://image-builder.sigs.k8s.io makes it, Octavia for load balancers, and a flavor with a fast disk for control planes.
-    - "`source env.rc clouds.yaml CLOUD` fills in the three encoded secrets; CAPO has the script in `templates/` of its repository."
-    - "A quota of vCPU for ((machines)) machines, of which a new project has too few for one cluster: `openstack quota show`."
+    - A machine image for your Kubernetes version in Glance, built with https://image-builder.sigs.k8s.io.
+    - Octavia for load balancers, and a flavor with a fast disk for the control plane.
+    - "The three base64-encoded OpenStack variables. To set them, run `source env.rc clouds.yaml CLOUD`. The script is in the `templates/` directory of the CAPO repository."
+    - "A vCPU quota for ((machines)) machines. The default quota of a new project is too low for even one cluster. To check your quota, run `openstack quota show`."

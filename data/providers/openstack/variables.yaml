@@ -1,12 +1,12 @@
-- {id: OPENSTACK_CCM_CHART_VERSION, about: Version of the charts of the cloud controller manager and of the driver for disks, optional: true}
+- {id: OPENSTACK_CCM_CHART_VERSION, about: Chart version for the cloud controller manager and the Cinder CSI driver, optional: true}
 - {id: OPENSTACK_CLOUD, about: Name of the cloud in clouds.yaml, example: openstack}
-- {id: OPENSTACK_CLOUD_YAML_B64, about: "clouds.yaml with that cloud alone, in base64", find: source env.rc clouds.yaml CLOUD, secret: true}
-- {id: OPENSTACK_CLOUD_PROVIDER_CONF_B64, about: "cloud.conf of the cloud controller manager, in base64", find: source env.rc clouds.yaml CLOUD, secret: true}
-- {id: OPENSTACK_CLOUD_CACERT_B64, about: "Authority of the cloud's certificate, in base64; an empty line where it is a public one", find: source env.rc clouds.yaml CLOUD, value: "Cg=="}
-- {id: OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR, about: "Flavor of control-plane machines, with a fast disk", example: m1.medium, find: openstack flavor list}
-- {id: OPENSTACK_NODE_MACHINE_FLAVOR, about: Flavor of workers, example: m1.large, find: openstack flavor list}
-- {id: OPENSTACK_DNS_NAMESERVERS, about: Address of a name server for the machines, example: "10.0.0.53"}
-- {id: OPENSTACK_EXTERNAL_NETWORK_ID, about: Id of the network with floating addresses, find: openstack network list --external}
-- {id: OPENSTACK_FAILURE_DOMAIN, about: Availability zone of the workers, example: nova, find: openstack availability zone list --compute}
-- {id: OPENSTACK_IMAGE_NAME, about: Image for the Kubernetes version, example: ubuntu-2404-kube-((workloadTo)).1, find: openstack image list}
-- {id: OPENSTACK_SSH_KEY_NAME, about: Key pair for the machines, example: fleet, find: openstack keypair list}
+- {id: OPENSTACK_CLOUD_YAML_B64, about: Base64-encoded clouds.yaml that contains only that cloud, find: source env.rc clouds.yaml CLOUD, secret: true}
+- {id: OPENSTACK_CLOUD_PROVIDER_CONF_B64, about: Base64-encoded cloud.conf for the cloud controller manager, find: source env.rc clouds.yaml CLOUD, secret: true}
+- {id: OPENSTACK_CLOUD_CACERT_B64, about: "Base64-encoded CA certificate of the cloud. For a public CA, use Cg== (an empty line)", find: source env.rc clouds.yaml CLOUD, value: "Cg=="}
+- {id: OPENSTACK_CONTROL_PLANE_MACHINE_FLAVOR, about: Control plane flavor with a fast disk, example: m1.medium, find: openstack flavor list}
+- {id: OPENSTACK_NODE_MACHINE_FLAVOR, about: Worker flavor, example: m1.large, find: openstack flavor list}
+- {id: OPENSTACK_DNS_NAMESERVERS, about: DNS server address for the machines, example: "10.0.0.53"}
+- {id: OPENSTACK_EXTERNAL_NETWORK_ID, about: ID of the external network that provides floating IPs, find: openstack network list --external}
+- {id: OPENSTACK_FAILURE_DOMAIN, about: Availability zone for the workers, example: nova, find: openstack availability zone list --compute}
+- {id: OPENSTACK_IMAGE_NAME, about: Machine image for your Kubernetes version, example: ubuntu-2404-kube-((workloadTo)).1, find: openstack image list}
+- {id: OPENSTACK_SSH_KEY_NAME, about: SSH key pair for the machines, example: fleet, find: openstack keypair list}

@@ -1,5 +1,6 @@
-# CAPMOX copies a template of Proxmox for each machine and gives it an address of its cluster's range; kube-vip holds that of the API
-# server. Sizes are those of CAPMOX's own template. Source: CAPMOX v0.7.7 and v0.9.0, templates and config/default.
+# CAPMOX clones a Proxmox template for each machine and assigns it an address from the cluster's range. kube-vip
+# provides the API server address. Sizes match the upstream CAPMOX template. Source: CAPMOX v0.7.7 and v0.9.0, templates
+# and config/default.
 - id: ProxmoxCluster
   extras: {ipam: {name: in-cluster, namespace: capi-ipam-in-cluster-system, since: v0.7}}
   cluster:
@@ -31,7 +32,7 @@
   patches:
     - *host
     - name: nodeIpRange
-      variable: {description: Addresses of the cluster's machines that no other cluster has, value: "${NODE_IP_RANGE}"}
+      variable: {description: IP range for the cluster's machines. It must not overlap with another cluster's range, value: "${NODE_IP_RANGE}"}
       targets: [{in: cluster, path: /ipv4Config/addresses, template: '["{{ .nodeIpRange }}"]'}]
   upstream:
     asks: [PROXMOX_SOURCENODE]
@@ -51,11 +52,11 @@
   addresses: CONTROL_PLANE_ENDPOINT_HOST=10.0.0.10 NODE_IP_RANGE=10.0.1.1-10.0.1.254
   asks: [PROXMOX_IP_PREFIX, PROXMOX_NODES, PROXMOX_TEMPLATE_VMID]
   storage: {driver: csi.proxmox.sinextra.dev, comesWithCluster: false, parameters: {storage: "${PROXMOX_STORAGE:-local-lvm}"}}
-  note: The template of the machines is made beforehand, with its disk as scsi0. NODE_IP_RANGE has addresses that no other cluster has.
+  note: Create the VM template first, with its disk attached as scsi0. NODE_IP_RANGE must not overlap with another cluster's range.
   needs:
-    - A template for the Kubernetes version in Proxmox, as https://image-builder.sigs.k8s.io makes it, with its disk as `scsi0`. It lies on storage that the hosts share, or all machines stay on its host.
+    - A Proxmox VM template for your Kubernetes version, built with https://image-builder.sigs.k8s.io, with its disk attached as `scsi0`. Keep the template on shared storage. Otherwise, all machines run on the template's host.
   later:
-    - CAPMOX takes any certificate of Proxmox until it has `--proxmox-insecure=false`.
+    - CAPMOX does not verify the Proxmox TLS certificate unless you set `--proxmox-insecure=false`.
   manager:
     variables: [PROXMOX_TOKEN, PROXMOX_SECRET]
     others: [PROXMOX_URL]

@@ -1,12 +1,12 @@
-- {id: PROXMOX_URL, about: Address of the API of Proxmox, example: "https://pve.example.com:8006"}
-- {id: PROXMOX_TOKEN, about: "Id of an API token that may make machines, as user@realm!name", secret: true}
-- {id: PROXMOX_SECRET, about: Secret of that token, secret: true}
-- {id: PROXMOX_SOURCENODE, about: Host that has the template of the machines, example: pve1, find: pvesh get /nodes}
-- {id: PROXMOX_NODES, about: "Hosts that may run machines, as a list; without it that of the template alone", example: "[pve1,pve2,pve3]", optional: true}
-- {id: PROXMOX_TEMPLATE_VMID, about: Number of the template for the Kubernetes version, example: "100", find: qm list}
-- {id: PROXMOX_BRIDGE, about: Bridge of the machines on each host, example: vmbr0}
-- {id: PROXMOX_GATEWAY, about: Gateway of their network, example: "10.0.0.1"}
-- {id: PROXMOX_IP_PREFIX, about: Length of the prefix of that network, example: "22"}
-- {id: PROXMOX_DNS_SERVER, about: Address of a name server for the machines, example: "10.0.0.53"}
-- {id: PROXMOX_SSH_AUTHORIZED_KEY, about: Public key for the machines, find: "cat ~/.ssh/id_ed25519.pub"}
-- {id: NODE_IP_RANGE, about: Exported for each cluster, elsewhere: true}
+- {id: PROXMOX_URL, about: Proxmox API URL, example: "https://pve.example.com:8006"}
+- {id: PROXMOX_TOKEN, about: "ID of an API token with permission to create VMs, in the format user@realm!name", secret: true}
+- {id: PROXMOX_SECRET, about: Secret for that token, secret: true}
+- {id: PROXMOX_SOURCENODE, about: Proxmox node that stores the VM template, example: pve1, find: pvesh get /nodes}
+- {id: PROXMOX_NODES, about: "List of Proxmox nodes that can run machines (if empty, only the template's node)", example: "[pve1,pve2,pve3]", optional: true}
+- {id: PROXMOX_TEMPLATE_VMID, about: VM ID of the template for your Kubernetes version, example: "100", find: qm list}
+- {id: PROXMOX_BRIDGE, about: Network bridge for the machines on each Proxmox node, example: vmbr0}
+- {id: PROXMOX_GATEWAY, about: Gateway of the machine network, example: "10.0.0.1"}
+- {id: PROXMOX_IP_PREFIX, about: Prefix length of the machine network, example: "22"}
+- {id: PROXMOX_DNS_SERVER, about: DNS server address for the machines, example: "10.0.0.53"}
+- {id: PROXMOX_SSH_AUTHORIZED_KEY, about: SSH public key for the machines, find: "cat ~/.ssh/id_ed25519.pub"}
+- {id: NODE_IP_RANGE, about: Exported per cluster, elsewhere: true}

@@ -1,6 +1,6 @@
-# CAPV clones a template of vCenter for each machine; kube-vip holds the address. Sizes are those of CAPV's own template, and
-# linked clones keep the disk of theirs whatever diskGiB says. Source: CAPV v1.16.1, templates; v1.7.0 to v1.16.1,
-# config/base/credentials.yaml.
+# CAPV clones a vCenter template for each machine. kube-vip provides the API server address. Sizes match the upstream
+# CAPV template. Linked clones keep the template's disk size regardless of diskGiB. Source: CAPV v1.16.1, templates;
+# v1.7.0 to v1.16.1, config/base/credentials.yaml.
 - id: VSphereCluster
   cluster:
     server: ${VSPHERE_SERVER}
@@ -26,7 +26,7 @@
   kubeletArgs: *external
   controllerManagerArgs: *external
   setup: *named-with-kube-vip
-  credentials: # CAPV takes it over, so that each cluster has its own
+  credentials: # CAPV takes ownership of this Secret, so each cluster needs its own
     apiVersion: v1
     kind: Secret
     metadata: {name: "${CLUSTER_NAME}"}
@@ -34,7 +34,7 @@
   patches:
     - *host
     - name: machineTemplate
-      variable: {description: Name of the template in vCenter that all machines are cloned from, value: "${VSPHERE_TEMPLATE}"}
+      variable: {description: Name of the vCenter template that all machines are cloned from, value: "${VSPHERE_TEMPLATE}"}
       targets: [{in: control-plane-machines, path: /template}, {in: worker-machines, path: /template}]
     - name: credentials
       targets: [{in: cluster, path: /identityRef/name, template: "{{ .builtin.cluster.name }}"}]
@@ -46,13 +46,13 @@
   findsImage: |-
     GOVC_URL=$VSPHERE_SERVER GOVC_USERNAME=$VSPHERE_USERNAME GOVC_PASSWORD=$VSPHERE_PASSWORD govc find / -type m -name "${VSPHERE_TEMPLATE##*/}"
   storage: {driver: csi.vsphere.vmware.com, comesWithCluster: true}
-  note: The template of the machines is made beforehand. It has a snapshot, as linked clones need one, and a disk of ((diskGB)) GB at least, which they keep. Nodes stay tainted until the vSphere cloud provider runs in the cluster.
+  note: Create the VM template first. Linked clones require a snapshot of the template and inherit its disk, which must be at least ((diskGB)) GB. Nodes stay tainted until the vSphere cloud provider runs in the cluster.
   needs:
-    - A template for the Kubernetes version in vCenter, as https://image-builder.sigs.k8s.io makes it. It has a snapshot, or no linked clone is made, and a disk of ((diskGB)) GB at least, which clones keep. Its network has DHCP.
+    - A vCenter VM template for your Kubernetes version, built with https://image-builder.sigs.k8s.io. Linked clones require a snapshot of the template and inherit its disk, which must be at least ((diskGB)) GB. The VM network must provide DHCP.
   manager:
     variables: [VSPHERE_USERNAME, VSPHERE_PASSWORD]
     commands:
-      - "# VSPHERE_USERNAME as user@domain, and neither quotes nor backslashes in VSPHERE_PASSWORD: CAPV's manifests quote both"
+      - "# Enter VSPHERE_USERNAME as user@domain. VSPHERE_PASSWORD must not contain quotes or backslashes, because CAPV's manifests quote it."
     secret:
       name: capv-manager-bootstrap-credentials
       stringData:

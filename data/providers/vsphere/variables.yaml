@@ -1,13 +1,13 @@
-- {id: CPI_IMAGE_K8S_VERSION, about: "Tag of the vSphere cloud provider, of the same minor as Kubernetes", example: "((workloadTo)).0"}
-- {id: VSPHERE_SERVER, about: "Name or address of vCenter, without https://", example: vcenter.example.com}
-- {id: VSPHERE_USERNAME, about: "User of vCenter who may make machines, as user@domain", secret: true}
-- {id: VSPHERE_PASSWORD, about: Password of that user, secret: true}
-- {id: VSPHERE_TLS_THUMBPRINT, about: "Thumbprint of vCenter's certificate, with colons", find: govc about.cert -k -thumbprint}
-- {id: VSPHERE_DATACENTER, about: Datacenter of the machines, example: dc-1, find: govc find / -type d}
-- {id: VSPHERE_DATASTORE, about: Datastore of their disks, example: datastore-1, find: govc find / -type s}
-- {id: VSPHERE_NETWORK, about: "Their network, with DHCP", example: VM Network, find: govc find / -type n}
-- {id: VSPHERE_TEMPLATE, about: "Template for the Kubernetes version, with a snapshot", example: ubuntu-2404-kube-((workloadTo)).1, find: govc find / -type m -config.template true}
-- {id: VSPHERE_SSH_AUTHORIZED_KEY, about: Public key for the machines, find: "cat ~/.ssh/id_ed25519.pub"}
-- {id: VSPHERE_FOLDER, about: Folder of the machines, example: fleet, find: govc find / -type f, optional: true}
-- {id: VSPHERE_RESOURCE_POOL, about: Their resource pool, example: "/dc-1/host/cluster-1/Resources", find: govc find / -type p, optional: true}
-- {id: VSPHERE_STORAGE_POLICY, about: Storage policy of their disks, example: vSAN Default Storage Policy, find: govc storage.policy.ls, optional: true}
+- {id: CPI_IMAGE_K8S_VERSION, about: vSphere cloud provider image tag that matches the Kubernetes minor version, example: "((workloadTo)).0"}
+- {id: VSPHERE_SERVER, about: "vCenter hostname or IP address, without https://", example: vcenter.example.com}
+- {id: VSPHERE_USERNAME, about: "vCenter user with permission to create VMs, in the format user@domain", secret: true}
+- {id: VSPHERE_PASSWORD, about: Password for that user, secret: true}
+- {id: VSPHERE_TLS_THUMBPRINT, about: Colon-separated thumbprint of the vCenter certificate, find: govc about.cert -k -thumbprint}
+- {id: VSPHERE_DATACENTER, about: Datacenter for the VMs, example: dc-1, find: govc find / -type d}
+- {id: VSPHERE_DATASTORE, about: Datastore for the VM disks, example: datastore-1, find: govc find / -type s}
+- {id: VSPHERE_NETWORK, about: Network with DHCP for the VMs, example: VM Network, find: govc find / -type n}
+- {id: VSPHERE_TEMPLATE, about: VM template (with a snapshot) for your Kubernetes version, example: ubuntu-2404-kube-((workloadTo)).1, find: govc find / -type m -config.template true}
+- {id: VSPHERE_SSH_AUTHORIZED_KEY, about: SSH public key for the machines, find: "cat ~/.ssh/id_ed25519.pub"}
+- {id: VSPHERE_FOLDER, about: vCenter folder for the VMs, example: fleet, find: govc find / -type f, optional: true}
+- {id: VSPHERE_RESOURCE_POOL, about: Resource pool for the VMs, example: "/dc-1/host/cluster-1/Resources", find: govc find / -type p, optional: true}
+- {id: VSPHERE_STORAGE_POLICY, about: Storage policy for the VM disks, example: vSAN Default Storage Policy, find: govc storage.policy.ls, optional: true}
