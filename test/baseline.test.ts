@@ -12,7 +12,7 @@ import {readFile} from "../src/system/read-file.js";
 import {answers} from "./answers.js";
 import {cliFiles} from "./cli-files.js";
 import {filtered} from "./filters.js";
-import {helpText} from "./help.js";
+import {commandHelp} from "./help.js";
 import {catalog, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";
 import {onprem as priced} from "./priced.js";
@@ -20,7 +20,8 @@ import {onprem as priced} from "./priced.js";
 // Not a check of the figures, which the goldens are: it makes a change of figures show in the diff. `npm run baseline` writes it.
 for (const {id, input} of presets) {
   test(`the plan of preset ${id} is the one committed`, async () => {
-    await expect(planText(plan(input, priced), priced)).toMatchFileSnapshot(`baseline/${id}.txt`);
+    const text = planText(plan(input, priced), priced, undefined, {details: true});
+    await expect(text).toMatchFileSnapshot(`baseline/${id}.txt`);
   });
 }
 
@@ -78,20 +79,22 @@ async function headroom(args: readonly string[], files: Map<string, string>) {
   const read = (file: string, most?: number) => files.get(file) ?? readFile(file, most);
   const write = (folder: string, written: readonly ConfigFile[]) => {
     for (const {path, text} of written) files.set(`${folder}/${path}`, text);
+    return undefined;
   };
+  const readIfPresent = (folder: string, path: string) => files.get(`${folder}/${path}`);
   const folder = (name: string) =>
     new Map(
       [...files].flatMap(([file, text]) => (file.startsWith(`${name}/`) ? [[file.slice(name.length + 1), text]] : []))
     );
   try {
     const command = parseArguments(args);
-    if (command.name === "help") return {output: helpText(), said};
+    if (command.name === "help") return {output: commandHelp(command.words[0]), said};
     const {
       output,
       over,
       stream,
       exitCode: code = exitCode("failed")
-    } = await run(command, catalog, cliFiles({read, say, write, folder}));
+    } = await run(command, catalog, cliFiles({read, say, write, folder, readIfPresent}));
     let rows = "";
     for await (const line of stream?.lines ?? []) rows += line;
     for (const note of stream?.notes() ?? []) say(note);

@@ -1,5 +1,6 @@
-# One Application for each management cluster. Put the address of your repository in. Deleting it leaves the clusters as they
-# are, and nothing is pruned by itself: a Cluster object that vanishes takes its machines along.
+# Creates one Argo CD Application per management cluster. Set the repository with GIT_REPOSITORY_URL in values.sh.
+# Automatic pruning is off, because deleting a Cluster object also deletes its machines. Deleting the ApplicationSet
+# does not affect the clusters.
 
 apiVersion: argoproj.io/v1alpha1
 kind: ApplicationSet
@@ -24,17 +25,17 @@ spec:
       project: management-clusters
       ((if hasTree)):
         source:
-          repoURL: https://git.example.com/fleet.git
+          repoURL: ((repository))
           targetRevision: main
           path: "{{.path}}"
       ((if !hasTree)):
         sources:
-          - repoURL: https://git.example.com/fleet.git
+          - repoURL: ((repository))
             targetRevision: main
             path: management
             directory:
               recurse: true
-          - repoURL: https://git.example.com/fleet.git
+          - repoURL: ((repository))
             targetRevision: main
             path: "{{.path}}"
             directory:

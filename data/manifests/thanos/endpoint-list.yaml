@@ -1,8 +1,8 @@
-# What endpoints.yaml holds, as Thanos reads it.
+# The endpoint list that Thanos reads from endpoints.yaml.
 endpoints:
   - address: ((store))
   - ((each sidecars)):
-      address: thanos-sidecar-((pod)).((id)).example.com:10901
+      address: ((address))
       client_config:
         server_name: thanos-sidecar.((id))
         tls_config:

@@ -15,6 +15,6 @@ export const providerFacts = {
   "proxmox": {"name":"Proxmox","alsoCalled":["pve"],"manager":"capmox","image":"cluster-api-provider-proxmox","machinesOn":"own-hosts","cannotShard":true,"hasFixedSyncPeriod":true,"limitsCpu":true,"takesCoreGates":true,"versions":["v0.7","v0.8","v0.9"],"builtWith":["v1.10","v1.11","v1.12"],"contracts":[{"since":"v0.8","capi":"v1.11"}]},
   "hetzner": {"name":"Hetzner","alsoCalled":["hcloud"],"manager":"caph","image":"caph","machinesOn":"cloud","quotas":{"holder":"project","askedOf":"Hetzner"},"limitsCpu":true,"versions":["v1.0","v1.1"],"builtWith":["v1.8","v1.13"],"contracts":[{"since":"v1.1","capi":"v1.11"}]},
   "oci": {"name":"Oracle Cloud","alsoCalled":["oracle"],"manager":"capoci","image":"cluster-api-oci-controller","machinesOn":"cloud","quotas":{"holder":"tenancy","askedOf":"Oracle"},"managedService":"OKE","hasFixedSyncPeriod":true,"poolsHaveMachines":true,"versions":["v0.21","v0.22","v0.23","v0.24"],"builtWith":["v1.10","v1.10","v1.11","v1.12"],"contracts":[{"since":"v0.23","capi":"v1.11"}]},
-  "in-memory": {"name":"in memory","alsoCalled":["dev"],"machinesOn":"nothing","measured":"objects","versions":[],"builtWith":[],"contracts":[]},
+  "in-memory": {"name":"In-memory","alsoCalled":["dev"],"machinesOn":"nothing","measured":"objects","versions":[],"builtWith":[],"contracts":[]},
   "other": {"name":"another provider","machinesOn":"own-hosts","isUnknown":true,"versions":[],"builtWith":[],"contracts":[]},
 } as const;
