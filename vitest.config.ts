@@ -1,104 +1,67 @@
-import {readdirSync, readFileSync} from "node:fs";
 import {freemem} from "node:os";
+import {fileURLToPath} from "node:url";
 import {defineConfig} from "vitest/config";
 
-/** The tests of the model whose text has a pattern. */
-const testsWith = (pattern: RegExp) =>
-  readdirSync("test", {recursive: true, encoding: "utf8"})
-    .map((file) => `test/${file}`)
-    .filter((file) => file.endsWith(".test.ts") && !/^test\/(site|cluster)\//.test(file))
-    .filter((file) => pattern.test(readFileSync(file, "utf8")));
+// A test's folder and suffix decide its suite; CONTRIBUTING.md lists the suites.
+const programTests = "test/**/*.programs.test.ts";
+const slowTests = "test/**/*.slow.test.ts";
+const siteTests = "test/site/**";
+const clusterTests = "test/cluster/**";
 
 /**
- * Tests that start any program but Node, such as bash, etcd, Prometheus, fio or shellcheck, install the package, or start the
- * command many times: minutes in which little changes. The usual run needs Node, npm, git and a browser alone.
+ * Has Node load the model itself. Vitest's module runner turns every imported name into a getter, which slows numeric code.
+ * Watch mode needs that runner to see changes.
  */
-const withPrograms = [
-  ...testsWith(
-    /\b(?:spawn(?:Sync)?|execFile(?:Sync)?|execSync)\(\s*(?!process\.execPath|"node_modules)\S|laboratory\/processes|stand-ins/
-  ),
-  "test/cli-sweep.test.ts",
-  "test/large-files.test.ts",
-  "test/lib/config/etcd-recovery.test.ts",
-  "test/parallel-sweep.test.ts",
-  "test/site/package.test.ts",
-  "test/start.test.ts",
-  "test/write-output.test.ts"
-];
+const nativeModel = process.argv.includes("run") && {
+  execArgv: ["--import", fileURLToPath(new URL("scripts/register-typescript.js", import.meta.url))],
+  server: {deps: {external: [/\/src\/(lib|data|system)\/.*\.ts$/]}}
+};
 
-/** Tests that read each number of many plans, or each file of all versions, which the others do for a few. */
-const exhaustive = ["test/formula/formula.test.ts", "test/lib/config/every-*.test.ts"];
+/** The timeouts only catch a hang: a busy machine can take ten times as long and should still pass. */
+const modelOptions = {
+  ...nativeModel,
+  setupFiles: "test/fixed-seed.ts",
+  isolate: false, // the model is pure, so files share the parsed tables
+  testTimeout: 900_000,
+  hookTimeout: 900_000
+};
 
-/** Pages in a browser, each with all that can be done there; the usual run takes one way through the first ones. */
-const everyPage = ["test/site/bill.test.ts"];
-
-/** Tests of properties: for all fleets, links, files or numbers. */
-const random = testsWith(/fc\.(assert|sample)/).filter((file) => !withPrograms.includes(file));
-
-/** Time ends only what hangs: a machine that is busy with other work takes ten times as long, and passes. */
-const patient = {testTimeout: 900_000, hookTimeout: 900_000};
-
-const inBrowser = {
+const builtSiteOptions = {
   globalSetup: "test/site/build-site.ts",
-  isolate: false, // the model and the browser are loaded once
-  retry: 1, // what passes the second time is told as such
-  expect: {poll: {timeout: 30_000}}, // a machine may be busy with more than this
+  retry: 1, // a test that passes on its second try is reported as such
+  expect: {poll: {timeout: 30_000}},
   testTimeout: 240_000,
   hookTimeout: 240_000
 };
 
+const browserOptions = {...builtSiteOptions, isolate: false}; // files share the model and the browser
+
 export default defineConfig({
   test: {
     env: {TZ: "UTC"},
-    maxWorkers: 3, // each waits now and then, for a page or a program: three keep two cores busy
+    maxWorkers: 2,
     experimental: {fsModuleCache: true},
     projects: [
       {
         test: {
           name: "model",
           include: ["test/**/*.test.ts"],
-          exclude: ["test/site/**", "test/cluster/**", ...withPrograms, ...exhaustive],
-          setupFiles: "test/fixed-seed.ts",
-          isolate: false, // the model is pure: reading the tables for every file took most of the time
-          ...patient
+          exclude: [siteTests, clusterTests, programTests, slowTests],
+          ...modelOptions
         }
       },
+      {test: {name: "slow", include: [slowTests], exclude: [siteTests], ...modelOptions}},
+      {test: {name: "programs", include: [programTests], ...modelOptions, ...builtSiteOptions}},
       {
-        test: {
-          name: "random",
-          include: [...random, ...exhaustive],
-          setupFiles: "test/fixed-seed.ts",
-          isolate: false,
-          ...patient
-        }
+        test: {name: "site", include: [`${siteTests}/*.test.ts`], exclude: [programTests, slowTests], ...browserOptions}
       },
-      {
-        test: {
-          name: "programs",
-          include: withPrograms,
-          globalSetup: "test/site/build-site.ts",
-          setupFiles: "test/fixed-seed.ts",
-          retry: 1,
-          expect: {poll: {timeout: 30_000}},
-          testTimeout: 240_000,
-          hookTimeout: 240_000
-        }
-      },
-      {
-        test: {
-          name: "site",
-          include: ["test/site/**/*.test.ts"],
-          exclude: [...withPrograms, ...everyPage],
-          ...inBrowser
-        }
-      },
-      {test: {name: "long", include: everyPage, ...inBrowser}},
+      {test: {name: "slow-site", include: [`${siteTests}/*.slow.test.ts`], ...browserOptions}},
       {
         test: {
           name: "cluster",
-          include: ["test/cluster/**/*.test.ts"],
+          include: [`${clusterTests}/*.test.ts`],
           globalSetup: "test/cluster/build-programs.ts",
-          // Each file starts a management cluster of its own, and most wait for it longer than they compute.
+          // Each file starts its own management cluster, and most spend more time waiting than computing.
           maxWorkers: freemem() > 10 * 2 ** 30 ? 2 : 1,
           sequence: {groupOrder: 1},
           retry: 1,

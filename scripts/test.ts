@@ -5,37 +5,46 @@ import {mkdtempSync, readFileSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {join} from "node:path";
 
-/** A program with its arguments, and what its environment has beside ours. */
-interface Step {
-  readonly run: readonly string[];
-  readonly env?: Readonly<Record<string, string>>;
+interface Suite {
+  /** Commands that run first: checks of their own, or the installation of what the tests need. */
+  readonly steps?: readonly string[];
+  /** Its projects in vitest.config.ts. */
+  readonly projects?: readonly string[];
 }
 
-/** What can be checked, by the name to ask for it: `npm test -- long`, or `all`. */
-const parts: Readonly<Record<string, readonly Step[]>> = {
-  code: [{run: ["biome", "ci", "--error-on-warnings"]}, {run: ["tsc"]}],
-  model: [testsOf("model")],
-  site: [{run: ["tsx", "scripts/ensure-programs.ts", "browser"]}, testsOf("site")],
-  long: [{run: ["tsx", "scripts/ensure-programs.ts", "browser"]}, testsOf("long")],
-  programs: [
-    {run: ["tsx", "scripts/ensure-programs.ts", "browser"]},
-    {run: ["tsx", "scripts/ensure-programs.ts"]},
-    testsOf("programs")
-  ],
-  cluster: [{run: ["tsx", "scripts/ensure-programs.ts"]}, testsOf("cluster")],
-  random: [testsOf("random", process.env.SEED ?? seedOfCommit())]
-};
-const usual = ["code", "model", "site"];
+const installBrowser = "tsx scripts/ensure-programs.ts browser";
+const installPrograms = "tsx scripts/ensure-programs.ts";
 
-const asked = process.argv.slice(2).flatMap((name) => (name === "all" ? Object.keys(parts) : name));
-const unknown = asked.find((name) => !Object.hasOwn(parts, name));
+/** The suites by name, as in `npm test -- slow programs`. */
+const suites: Readonly<Record<string, Suite>> = {
+  code: {steps: ["biome ci --error-on-warnings", "tsc"]},
+  model: {projects: ["model"]},
+  site: {steps: [installBrowser], projects: ["site"]},
+  slow: {steps: [installBrowser], projects: ["slow", "slow-site"]},
+  programs: {steps: [installBrowser, installPrograms], projects: ["programs"]},
+  cluster: {steps: [installPrograms], projects: ["cluster"]}
+};
+const defaultSuites = ["code", "model", "site"];
+
+const words = process.argv.slice(2);
+const asked = words.flatMap((name) => (name === "all" ? Object.keys(suites) : name));
+const unknown = asked.find((name) => !Object.hasOwn(suites, name));
 if (unknown !== undefined)
-  throw new Error(`no part ${unknown}: must be all or one of ${Object.keys(parts).join(", ")}`);
+  throw new Error(`unknown suite ${unknown}: must be all or one of ${Object.keys(suites).join(", ")}`);
+
+// A seed also turns on every repetition; see test/tries.ts.
+if (words.includes("all")) process.env.SEED ??= "1";
 
 const TESTS_SINCE = String(Date.now());
-const folder = mkdtempSync(join(tmpdir(), "headroom-"));
-const names = asked.length ? asked : usual;
-const results = names.flatMap((name) => parts[name] ?? []).flatMap(resultsOf);
+const report = join(mkdtempSync(join(tmpdir(), "headroom-")), "report.json");
+const chosen = (asked.length ? asked : defaultSuites).flatMap((name) => suites[name] ?? []);
+const steps = [...new Set(chosen.flatMap((suite) => suite.steps ?? []))];
+
+// One run for all projects builds the site once and keeps the workers busy.
+const projects = chosen.flatMap((suite) => suite.projects ?? []).map((name) => `--project=${name}`);
+if (projects.length) steps.push(`vitest run ${projects.join(" ")} --reporter=default --reporter=json`);
+
+const results = steps.flatMap(runStep);
 for (const {name, message} of results.filter(({status}) => status === "failed"))
   console.log(`failed: ${name}\n  ${message}`);
 const count = (is: (status: string) => boolean) => results.filter(({status}) => is(status)).length;
@@ -43,18 +52,6 @@ const failed = count((status) => status === "failed");
 const passed = count((status) => status === "passed");
 console.log(`${passed} passed, ${failed} failed, ${results.length - passed - failed} skipped`);
 process.exitCode = failed ? 1 : 0;
-
-/** @param seed what random tests take their inputs from, where it is not the usual one */
-function testsOf(project: string, seed?: string): Step {
-  const run = ["vitest", "run", "--project", project, "--reporter=default", "--reporter=json"];
-  return seed === undefined ? {run} : {run, env: {SEED: seed}};
-}
-
-/** Each commit is tried with other inputs, and a commit always with the same: what fails once fails again. */
-function seedOfCommit(): string {
-  const {stdout} = spawnSync("git", ["rev-parse", "HEAD"], {encoding: "utf8"});
-  return String(Number.parseInt(stdout?.slice(0, 7), 16) || Date.now() % 1e9);
-}
 
 interface Result {
   readonly name: string;
@@ -67,17 +64,15 @@ interface Result {
  * Runs a step and tells what each of its tests came to; a step without tests, or one that fails beside them, is a result of
  * its own. CI=1 keeps vitest from writing missing snapshots; tests that build programs know how much time has gone.
  */
-function resultsOf({run: [command = "", ...args], env: own = {}}: Step): Result[] {
-  const settings = Object.entries(own).map(([key, value]) => `${key}=${value}`);
-  const name = [...settings, command, ...args].join(" ");
+function runStep(name: string): Result[] {
+  const [command = "", ...args] = name.split(" ");
   console.log(`> ${name}`);
-  const report = join(folder, `${args[2]}.json`);
   const output = command === "vitest" ? [`--outputFile.json=${report}`] : [];
-  const env = {...process.env, ...own, CI: "1", TESTS_SINCE};
+  const env = {...process.env, CI: "1", TESTS_SINCE};
   const {status} = spawnSync(command, [...args, ...output], {stdio: "inherit", env});
   const tests = output.length ? testsIn(report) : [];
   const isTold = status !== 0 && tests.some((test) => test.status === "failed");
-  const step = {name, status: status === 0 ? "passed" : "failed", message: `ended with ${status}`};
+  const step = {name, status: status === 0 ? "passed" : "failed", message: `exited with status ${status}`};
   return isTold ? tests : [...tests, step];
 }
 

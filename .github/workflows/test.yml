@@ -32,7 +32,7 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - run: npm ci && npm test -- code site long
+      - run: npm ci && npm test -- code site slow
   programs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -44,7 +44,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: sudo env "PATH=$PATH" node_modules/.bin/tsx scripts/ensure-programs.ts # apt asks for root
-      - run: npm test -- programs random
+      - run: npm test -- programs
   cluster:
     runs-on: ubuntu-24.04
     timeout-minutes: 50

@@ -18,7 +18,9 @@ declare module "vitest" {
 
 /** Builds the site and serves a copy of it below /headroom/, for all tests of the site; one of them builds it again. */
 export default async function setup({provide}: TestProject): Promise<() => void> {
-  execFileSync("npm", ["run", "build"], {stdio: "pipe"});
+  // Vitest runs this once for each project, in the same process.
+  if (process.env.SITE_BUILT_BY !== String(process.pid)) execFileSync("npm", ["run", "build"], {stdio: "pipe"});
+  process.env.SITE_BUILT_BY = String(process.pid);
   const copy = mkdtempSync(join(tmpdir(), "headroom-site-"));
   cpSync("dist", copy, {recursive: true});
   const serve = sirv(copy, {extensions: ["html"]});
