@@ -5,6 +5,7 @@ import {inNumbers} from "../src/lib/model/value.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {bookOfScenario} from "../src/lib/scenario/scenario.js";
+import {logUniform} from "./distributions.js";
 import {catalog, priceBook, pricedCatalog} from "./library.js";
 import {drivesFor, drivesWattsOf, type Floor, floorsOf, wattsOf} from "./recompute/hosts.js";
 import {recompute, sharesOf, summary, summaryOf} from "./recompute/recompute.js";
@@ -335,18 +336,10 @@ test("any fleet costs in a cloud what the tables say", async () => {
 
 /** Low, plan and high in order, mostly over the decades. */
 const range = (max: number) =>
-  fc
-    .array(
-      fc.oneof(
-        fc.integer({min: 1, max}),
-        fc.double({min: 0, max: Math.log(max), noNaN: true}).map((x) => Math.ceil(Math.exp(x)))
-      ),
-      {minLength: 3, maxLength: 3}
-    )
-    .map((values) => {
-      const [low = 1, plan = 1, high = 1] = values.sort((a, b) => a - b);
-      return {low, plan, high};
-    });
+  fc.array(fc.oneof(fc.integer({min: 1, max}), logUniform(max)), {minLength: 3, maxLength: 3}).map((values) => {
+    const [low = 1, plan = 1, high = 1] = values.sort((a, b) => a - b);
+    return {low, plan, high};
+  });
 
 /** What a line of a bill may ask for, beyond what the guide and the demand lead to. */
 const asked = fc.record({

@@ -11,6 +11,7 @@ import {
   providers,
   type ScenarioInput
 } from "../src/lib/scenario/fields.js";
+import {logUniform} from "./distributions.js";
 
 /** Region names as users write them, awkward ones included. */
 const name = fc
@@ -40,18 +41,14 @@ export const withServices: ScenarioInput = {
   ...{centraliseMetrics: true, managedMetrics: true, licences: {fleetCore: 100, managementVcpu: 72.5}}
 };
 
-/** Numbers spread over the decades rather than over the range. */
-export const logarithmic = (max: number) =>
-  fc.double({min: 0, max: Math.log(max), noNaN: true}).map((x) => Math.round(Math.exp(x)));
-
 /** Fleets over the whole domain: clusters, machines from one a cluster up, and the borders of the tiers. */
 export const fleet = fc
   .tuple(
     fc.oneof(
-      logarithmic(fields.clusters.max),
+      logUniform(fields.clusters.max),
       fc.constantFrom(1, 20, 21, 100, 101, 166, 167, 500, 501, 600, 2_000, 2_001, 15_000, 50_000)
     ),
-    fc.oneof(logarithmic(500), fc.constantFrom(1, 20, 25))
+    fc.oneof(logUniform(500), fc.constantFrom(1, 20, 25))
   )
   .map(([clusters, density]) => ({
     clusters,
@@ -64,9 +61,9 @@ export const classes: fc.Arbitrary<ClusterClass[]> = fc.uniqueArray(name, {minLe
     ...names.map((name) =>
       fc.record({
         name: fc.constant(name.replace(/[,:]/g, "") || "x"),
-        clusters: logarithmic(5_000),
+        clusters: logUniform(5_000),
         controlPlaneMachines: fc.constantFrom(0, 1, 3, 5),
-        workers: logarithmic(60),
+        workers: logUniform(60),
         machineDeployments: fc.integer({min: 0, max: 4})
       })
     )

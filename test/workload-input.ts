@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import {type WorkloadInput, workloadFields, workloadKeys} from "../src/lib/workload/fields.js";
+import {realInRange} from "./distributions.js";
 
 /** Workload clusters over the whole range of every field, its ends included. */
 export const workloadInput: fc.Arbitrary<WorkloadInput> = fc.record(
@@ -7,9 +8,7 @@ export const workloadInput: fc.Arbitrary<WorkloadInput> = fc.record(
     workloadKeys.map((key) => {
       const field = workloadFields[key];
       if (field.type === "switch") return [key, fc.boolean()];
-      const number = field.whole
-        ? fc.integer({min: field.min, max: field.max})
-        : fc.double({min: field.min, max: field.max, noNaN: true});
+      const number = field.whole ? fc.integer({min: field.min, max: field.max}) : realInRange(field.min, field.max);
       const ends = fc.constantFrom(field.min, field.max);
       return [key, fc.oneof(number, ends, ...(field.default === "auto" ? [fc.constant("auto" as const)] : []))];
     })

@@ -1,4 +1,5 @@
 import fc from "fast-check";
+import {uniform} from "../distributions.js";
 
 /** What trips readers up: marks of every format, numbers at their ends, names of prototypes, and very many of one thing. */
 const hostile = [
@@ -35,7 +36,7 @@ type Change = readonly [kind: "cut" | "twice" | "put" | "end", at: number, lengt
 
 const change: fc.Arbitrary<Change> = fc.tuple(
   fc.constantFrom("cut", "twice", "put", "end"),
-  fc.double({min: 0, max: 1, noNaN: true}),
+  fc.oneof({weight: 8, arbitrary: uniform(0, 1)}, fc.constantFrom(0, 1)),
   fc.nat(200),
   fc.oneof(fc.constantFrom(...hostile), fc.string({unit: "grapheme", maxLength: 8}))
 );

@@ -8,6 +8,7 @@ import {
   type Spread,
   spreadProblem
 } from "../../../src/lib/risk/spread.js";
+import {realInRange} from "../../distributions.js";
 import {pertMoments} from "./pert-moments.js";
 
 const shares = Float64Array.from({length: 999}, (_, index) => (index + 1) / 1_000);
@@ -95,7 +96,7 @@ test("quantilesOf(three quantiles) meet them, however lopsided they are", () => 
 
 test("quantiles rise with the share and stay within low and high", () => {
   const three = fc
-    .tuple(...[1, 2, 3].map(() => fc.double({min: 0, max: 1e6, noNaN: true})))
+    .tuple(...[1, 2, 3].map(() => realInRange(0, 1e6)))
     .map((points) => points.sort((a, b) => a - b) as [number, number, number]);
   fc.assert(
     fc.property(three, fc.boolean(), ([low, likely, high], isPert) => {

@@ -5,6 +5,7 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import {rollout} from "../../../src/lib/rollout/rollout.js";
 import {closestCurve, scaleOut, tunedSteps} from "../../../src/lib/rollout/scale-out.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {realInRange} from "../../distributions.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -79,18 +80,14 @@ test("closestCurve(points) finds a curve on which the points lie", () => {
 
 test("closestCurve(points) lies closer than any curve beside it", () => {
   const points = fc.array(fc.integer({min: 1, max: 1_000}), {minLength: 3, maxLength: 10});
+  const offset = fc.tuple(fc.constantFrom(1, -1), realInRange(0, 1)).map(([sign, size]) => sign * size);
   fc.assert(
-    fc.property(
-      points,
-      fc.double({min: -1, max: 1, noNaN: true}),
-      fc.double({min: -1, max: 1, noNaN: true}),
-      (minutes, u, v) => {
-        const series = minutes.map((t, index): [number, number] => [(index + 1) * 100, t]);
-        const best = closestCurve(series);
-        const beside = {a: Math.max(0, best.a + u), b: Math.max(0, best.b + v / 1_000)};
-        expect(miss(series, best)).toBeLessThanOrEqual(miss(series, beside) * (1 + 1e-9) + 1e-6);
-      }
-    )
+    fc.property(points, offset, offset, (minutes, u, v) => {
+      const series = minutes.map((t, index): [number, number] => [(index + 1) * 100, t]);
+      const best = closestCurve(series);
+      const beside = {a: Math.max(0, best.a + u), b: Math.max(0, best.b + v / 1_000)};
+      expect(miss(series, best)).toBeLessThanOrEqual(miss(series, beside) * (1 + 1e-9) + 1e-6);
+    })
   );
 });
 

@@ -7,6 +7,7 @@ import {type FieldKey, fieldKeys, fields} from "../../../src/lib/scenario/fields
 import {parseLink} from "../../../src/lib/scenario/link.js";
 import {checkField, formatAmounts, formatRegions, parseField} from "../../../src/lib/scenario/parse.js";
 import {scenarioProblem, withoutUnusedFields} from "../../../src/lib/scenario/scenario.js";
+import {logUniformReal, realInRange} from "../../distributions.js";
 import {catalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
 import {regions} from "../../scenarios.js";
@@ -19,7 +20,7 @@ test("parseField(prices) reads what formatAmounts(amounts) writes", () => {
   });
   const key = fc.string({minLength: 1, maxLength: 20, unit: fc.constantFrom(..."abc/-.9".split(""))});
   fc.assert(
-    fc.property(fc.dictionary(key, fc.double({min: 0, max: 1e9, noNaN: true})), (amounts) => {
+    fc.property(fc.dictionary(key, realInRange(0, 1e9)), (amounts) => {
       expect(parseField(fields.prices, formatAmounts(amounts))).toEqual({value: amounts});
     })
   );
@@ -102,6 +103,7 @@ test("checkField(field, value) never throws and agrees with the zod schema", () 
   const values = fc.oneof(
     fc.anything(),
     fc.double(),
+    logUniformReal(0.001, 1e7),
     fc.integer(),
     fc.string(),
     fc.constantFrom("auto", "none", "regional", "guide")

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {decimalMarkOf, type NumberOptions, readNumber} from "../../../src/lib/text/numbers.js";
+import {realInRange} from "../../distributions.js";
 
 const numberOf = (text: string, options?: NumberOptions) => {
   const read = readNumber(text, options);
@@ -128,7 +129,9 @@ test("readNumber(String(number), {written: program}) is that number", () => {
 });
 
 test("readNumber(text) is never another number than that which a language writes", () => {
-  const number = fc.double({noNaN: true, min: -1e12, max: 1e12}).map((value) => Number(value.toFixed(2)) + 0);
+  const number = fc
+    .tuple(fc.constantFrom(1, -1), realInRange(0, 1e12))
+    .map(([sign, size]) => Number((sign * size).toFixed(2)) + 0);
   fc.assert(
     fc.property(
       number,

@@ -46,7 +46,7 @@ test("a workload cluster beside a scenario comes back from the link, and neither
   const cluster = fc.record(
     {
       nodes: fc.integer({min: 1, max: 100_000}),
-      cacheHit: fc.double({min: 0, max: 100, noNaN: true}).map((share) => Math.round(share * 10) / 10),
+      cacheHit: fc.nat(1_000).map((tenths) => tenths / 10),
       ownEventsEtcd: fc.constant(true),
       podRange: fc.integer({min: 4, max: 30})
     },
