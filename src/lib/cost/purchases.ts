@@ -111,15 +111,23 @@ export function machinesOf(line: BillLineValues, bound: Bound): Value {
 /**
  * The cost lines of what is bought for a line of the bill, a part each. A larger bound may buy a larger instance or disk,
  * paid in the same way; a tier of price that a smaller one does not reach has the quantity 0 there, by its own rule.
+ * A part that only the high bound buys, such as an extra volume, has a quantity of 0 at the other bounds.
  */
 export function purchaseLines(line: BillLineValues, bought: Range<readonly Purchase[]>, pricing: Pricing) {
   const parts = new Set([...bought.plan, ...bought.high, ...bought.low].map(({part}) => part));
   return Array.from(parts, (part) => {
     const at = (bound: Bound) => bought[bound].find((purchase) => purchase.part === part);
     const named = (at("plan") ?? at("high") ?? at("low")) as Purchase;
-    const purchases = eachBound((bound) => at(bound) ?? named);
+    const fallback = at("plan") ?? withZeroQuantity(named);
+    const purchases = eachBound((bound) => at(bound) ?? fallback);
     return partLine(line, purchases, pricing);
   });
+}
+
+const zeroQuantity = formula("{machines} × 0");
+
+function withZeroQuantity(purchase: Purchase): Purchase {
+  return {...purchase, each: 0, rule: zeroQuantity, terms: []};
 }
 
 function partLine(line: BillLineValues, bought: Range<Purchase>, pricing: Pricing): CostLineValues {

@@ -1,7 +1,7 @@
 import {sum} from "d3";
 import fc from "fast-check";
 import {strFromU8, unzipSync} from "fflate";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {billColumns} from "../../../src/lib/export/bill.js";
 import {orderXlsx, quoteXlsx} from "../../../src/lib/export/cost-xlsx.js";
 import {orderRows} from "../../../src/lib/export/order.js";
@@ -44,6 +44,33 @@ test("orderRows(plan) adds up to the plan's cost to the cent, for any scenario",
     }),
     {numRuns: tries(60), examples: [[withServices]]}
   );
+});
+
+describe("a Hetzner plan that needs a volume only at its high bound", () => {
+  const input: ScenarioInput = {
+    classes: [{name: "% %9.1?/", clusters: 201, controlPlaneMachines: 0, workers: 1, machineDeployments: 0}],
+    provider: "hetzner",
+    regions: [{name: "a", share: 1}],
+    managementClusters: 2,
+    edition: "ultimate",
+    basis: "guide",
+    rttMs: 0
+  };
+
+  test("pays for the volume only at the high bound", () => {
+    const volume = plan(input, books.hetzner).cost?.lines.find(({id}) => id === "mc1-observability/capacity");
+
+    // The high bound has 8 nodes × 932 GiB (1,000 GB) × $0.067496/GiB-month
+    expect(volume?.month).toEqual({low: 0, plan: 0, high: 503.25});
+  });
+
+  test("orders no volume", () => {
+    const rows = orderRows(...orderOf(input));
+
+    expect(rows.map(({item}) => item)).not.toContain("Volume");
+    // 27 × ccx53, 5 × ccx43, 3 × ccx33, 3 × cpx62 and 2 load balancers, at list price
+    expect(rows.at(-1)?.month).toBeCloseTo(17_012.91 + 1_631.29 + 492.03 + 461.93 + 17.68, 2);
+  });
 });
 
 test("orderRows(plan) tells an own figure as one, whatever it is called", () => {
