@@ -35,7 +35,7 @@ describe("logUniform", () => {
   test("shrinks to the smallest failing value", () => {
     const {counterexample} = fc.check(
       fc.property(logUniform(50_000), (value) => value < 137),
-      {numRuns: 100}
+      {numRuns: 100, endOnFailure: false}
     );
 
     expect(counterexample).toEqual([137]);
