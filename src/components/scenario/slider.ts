@@ -35,7 +35,7 @@ interface SliderOptions {
 }
 
 /** A zone is labeled in full, or with its number alone, if it covers this share of the track. */
-const LABEL_SHARE = {full: 0.5, number: 0.07};
+const LABEL_SHARE = {full: 0.48, number: 0.07};
 
 export function fleetSlider(key: "clusters" | "machines", options: SliderOptions): FleetSlider {
   const field = fields[key];
