@@ -1,12 +1,12 @@
 60 clusters on own hosts:
   plan:
-    - "60 clusters and 1,200 machines need one management cluster: 7 virtual machines with 44 vCPU and 176 GiB. Far from any limit: 1,200 machines of one Prism Central; blogs name 12,500, so ask Nutanix."
-    - This plan costs 180 USD a month on your own hardware. Licences are not entered. 1 price differs from the price book.
+    - "60 clusters and 1,200 machines need one management cluster: 7 VMs, 44 vCPU, 176 GiB RAM. Well within all limits. Closest limit: 1,200 VMs per Prism Central; the unofficial limit is 12,500 (confirm with Nutanix)."
+    - This plan costs $180/month on-premises. Licenses are not included. 1 price is overridden.
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
-    - control plane mc1,region-1,share of your existing hosts,Share of your hosts,0.132418,host-month,1088.187151,144.10,0.00,,,undated,high,own
-    - platform mc1,region-1,share of your existing hosts,Share of your hosts,0.215747,host-month,1088.187151,234.77,0.00,,,undated,high,own
-    - Total,,,,,,,378.87,0.00,,,,,
+    - Control plane mc1,region-1,share of existing hosts,Share of existing hosts,0.132418,host-month,1088.187151,144.10,0.00,,,undated,high,own
+    - Platform workers mc1,region-1,share of existing hosts,Share of existing hosts,0.215747,host-month,1088.187151,234.77,0.00,,,undated,high,own
+    - Total,,,"""Cost a month"" shows the amortized monthly cost, which includes depreciation of existing hosts. Do not add it to the upfront or monthly payments.",,,,378.87,0.00,,,,,
   memo:
     title: Decision memo
     date: 2026-11-22
@@ -19,10 +19,13 @@
           ownAtStart: 0
           eachMonth: 179.92
           lastMonth: 179.92
+          amortizedMonthly: 378.87
           ownEachMonth: 0
           allMonths: 6477.1
           later: 0
           total: 6477.1
+          depreciation: 7162.2
+          tco: 13639
           until: 2029-12-01
           months: 36
           toClusters: 104
@@ -32,15 +35,15 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Reserve 44 vCPU, 176 GiB of memory and 1 TB of disk (for 60 clusters, and enough until December 2029)"
-          - "By April 2027: Replace CAPX v1.10 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
-        survives: Fleet management survives the loss of a zone, but not of a management cluster or a region.
+          - "Now: Reserve 44 vCPU, 176 GiB RAM and 1 TB of disk (covers growth to December 2029). Required today for 60 clusters"
+          - "By April 2027: Upgrade CAPX v1.10. CAPX v1.10 is incompatible with Cluster API v1.16, expected in April 2027"
+        survives: The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
         managedAfter:
           - site
         losses:
           site: No impact
-          management-cluster: 60 clusters cannot be changed for 75 min; restored from a backup
-          region: 60 clusters down; restored from a backup
+          management-cluster: 60 clusters unmanaged, RTO 75 min; restore from backup
+          region: 60 clusters down; restore from backup
         lasts: at 501 clusters
         next: Next management cluster
         obstacle: ""
@@ -51,10 +54,13 @@
           ownAtStart: 0
           eachMonth: 359.84
           lastMonth: 359.84
+          amortizedMonthly: 757.74
           ownEachMonth: 0
           allMonths: 12954
           later: 0
           total: 12954
+          depreciation: 14324
+          tco: 27279
           until: 2029-12-01
           months: 36
           toClusters: 104
@@ -64,85 +70,85 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Reserve 88 vCPU, 352 GiB of memory and 2.1 TB of disk (for 60 clusters, and enough until December 2029)"
-          - "By April 2027: Replace CAPX v1.10 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
-        survives: Fleet management survives the loss of a zone and a management cluster, but not of a region.
+          - "Now: Reserve 88 vCPU, 352 GiB RAM and 2.1 TB of disk (covers growth to December 2029). Required today for 60 clusters"
+          - "By April 2027: Upgrade CAPX v1.10. CAPX v1.10 is incompatible with Cluster API v1.16, expected in April 2027"
+        survives: The management plane does not survive the failure of a region. The plan tolerates the failure of a zone or a management cluster.
         managedAfter:
           - site
           - management-cluster
         losses:
           site: No impact
-          management-cluster: 30 clusters cannot be changed for 33 min; restored elsewhere from a backup
-          region: 60 clusters down; restored from a backup
+          management-cluster: 30 clusters unmanaged, RTO 33 min; failover from backup
+          region: 60 clusters down; restore from backup
         lasts: at 1,001 clusters
-        next: Outgrown
+        next: Capacity exceeded
         obstacle: ""
     unknowns:
-      - "Not in the cost: the workload clusters themselves; Prism Central VMs; backups of etcd and of the object storage; logs of the workload clusters; load balancers and addresses of applications; licences; installation, migration and training; support of software; staff; requests of queries to object storage; traffic to the internet and to your own sites; traffic of logs and traces between zones; images, repositories and backups that components keep."
+      - "Excluded costs: workload clusters; Prism Central VMs; backups of etcd and object storage; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage requests from queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; stored images, repositories and backups."
     restsOn:
-      - "Prices: your own hardware, as of undated"
-      - "Prices changed: Server with two sockets of 48 cores 30,000 USD"
-    recommendation: "We recommend A: one management cluster, for 180 USD a month. It costs least until December 2029. It has the fewest virtual machines to run. This is for 60 workload clusters with 1,200 machines. Fleet management survives the loss of a zone, but not of a management cluster or a region. B costs 6,477 USD more until December 2029, and also survives the loss of a management cluster."
+      - "Price book: on-premises (prices as of undated)"
+      - "Price overrides: Server with two 48-core CPUs: $30,000"
+    recommendation: "Option A is selected: one management cluster, 3-year TCO $13,639. It has the lowest 3-year TCO. It has the fewest VMs. Sized for 60 workload clusters with 1,200 machines. The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone. Option B's 3-year TCO is $13,640 higher, and it also tolerates the failure of a management cluster."
   failure:
-    - Fleet management survives the loss of a zone, but not of a management cluster or a region.
+    - The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
     - No impact
-    - 60 clusters cannot be changed for 75 min; restored from a backup
-    - 60 clusters down; restored from a backup
+    - 60 clusters unmanaged, RTO 75 min; restore from backup
+    - 60 clusters down; restore from backup
   layouts:
     - One management cluster is enough for 60 clusters. If region-1 fails, 60 workload clusters go down.
-    - At 6,477 USD in all until December 2029, it is the cheapest layout that works.
-  rollout: "60 clusters take 2 h to create. The bottleneck is the provider; next: the CPU (18 min) and the API rate limits of Cluster API v1.13 (15 min). An upgrade in 8 h means 30 clusters at once, with 60 surge machines."
+    - This is the lowest-cost viable layout, with a TCO of $13,639 through December 2029.
+  rollout: Creating 60 clusters takes 2 h. The bottleneck is machine provisioning, followed by control plane CPU (18 min) and API rate limiting in Cluster API v1.13 (15 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines.
   steps:
-    - "3 control-plane nodes of at least 4 vCPU and 16 GiB and 4 workers: 7 nodes, 44 vCPU and 176 GiB in all."
-    - SSD with 500 IOPS and a WAL fsync p99 below 10 ms.
-    - To 8 GiB; 184.05 MB are likely. Auto-compaction needs no setting, as the API server compacts every five minutes.
-    - "For 1,200 VMs: see the page Limits."
-    - 100 QPS for the core controller with a burst of twice that, concurrency 50 for clusters and 100 for machines, a sync period of 10 min; leave out what Cluster API v1.13 has as its default. Add requests and limits, since the shipped manifests have none to replace.
-    - --max-concurrent-reconciles is its only concurrency flag; an unknown flag stops it at start.
-    - "10 at a time, 300 s between them, until 60 clusters are there: 6 batches in all."
-    - "etcd below 6 GiB, reconcile p99 below 30 s, mutating calls below 1,000 ms p99, queues below 50: stop when one is passed."
-    - "What was reached, how long it took, what came nearest to its limit: this plan expects 9.6 % of the nearest one."
-    - clusterctl move, a namespace at a time; its client is limited to 500 calls a second.
-    - Of all 60 clusters, with Flux or Argo CD.
-    - PagerDuty, Opsgenie or what you have; critical ones wake somebody, warnings do not.
-    - Object counts, etcd size against 8 GiB, reconcile p99, queues, API latency.
+    - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 4 workers. Total: 7 nodes, 44 vCPU and 176 GiB RAM."
+    - Use SSD storage with 500 IOPS and a WAL fsync p99 below 10 ms.
+    - Set the quota to 8 GiB. The expected database size is 184.05 MB. You do not need to configure auto-compaction, because the API server compacts etcd every 5 minutes.
+    - Prism Central must support 1,200 VMs. See the Limits page.
+    - Set the core controller to 100 QPS, with a burst of twice that value. Set concurrency to 50 for clusters and 100 for machines, and the sync period to 10 min. Omit any flag that matches its default in Cluster API v1.13. Add resource requests and limits, because the upstream manifests do not define any.
+    - CAPX fails to start if it is given an unknown flag. Its only concurrency flag is --max-concurrent-reconciles.
+    - Create 10 at a time, with a 300 s pause between batches, until you have 60 clusters. This takes 6 batches.
+    - "Stop if any of these thresholds is exceeded: etcd database size of 6 GiB, reconcile p99 of 30 s, mutating request p99 of 1,000 ms, or queue depth of 50."
+    - Record the scale reached, the time taken and the resource that came closest to its limit. This plan expects 9.6% utilization of the tightest limit.
+    - Run clusterctl move on one namespace at a time. clusterctl is limited to 500 QPS.
+    - Manage your 60 clusters with Flux or Argo CD.
+    - Use PagerDuty, Opsgenie or a similar service. Page for critical alerts, but not for warnings.
+    - Show object counts, etcd size vs. its 8 GiB quota, reconcile p99, queue depth and API latency.
   checks:
-    - below 2 s
-    - The sizing guide asks above 5,000 from the large tier on; the disks of etcd here 500
-    - backplane above the sum of what the nodes can send
-    - 3,600 addresses, three for each machine of the largest management cluster
-    - for 1,200 machines
-    - NTP on every node
-    - no flag the version does not know
-    - 8 GiB; compaction is the API server's
-    - kubectl get flowschema shows it, and requests match it
-    - send a test alert
-    - the restore, not the backup, is the test
-    - "below 30 s is well, stop at 50 s: the histogram ends at 60 s"
-    - below 50 is well, stop at 100
-    - below 80 % of their limits, where they have limits
-    - below 80 % of their limits
-    - none
-    - "below 75 % of the quota: 6 GiB; 184.05 MB are likely"
-    - below 10 ms; the sizing guide says 25 ms, which is the bound of the backend commit
-    - no more than 3 changes in 10 minutes
-    - etcdctl alarm list is empty
-    - "look in Prism Central: no metric of CAPX shows it"
-    - in the logs of CAPX
-    - below 5 min; 60 s as set
-    - below 80 %
-    - of 60 clusters and 1,200 machines planned
-    - "this plan says: Machines of one Prism Central"
-    - export them before the retention of 15 days is over
-    - put the measured counts into this workbook
-    - the page Limits says what breaks next
+    - Below 2 s.
+    - This plan requires 500 IOPS for the etcd disks. The NKP scaling guide recommends more than 5,000 for the Large scale tier and above.
+    - Backplane capacity exceeds the combined bandwidth of the nodes.
+    - The largest management cluster requires 3,600 addresses, three per machine.
+    - DNS can handle the load of 1,200 machines.
+    - NTP runs on every node.
+    - The controllers are tuned for the scale tier, and the installed versions support every flag.
+    - The quota is set to 8 GiB. The API server handles compaction.
+    - The FlowSchema appears in kubectl get flowschema, and requests match it.
+    - Confirm that metrics are collected, and send a test alert.
+    - Test a restore, not just the backup.
+    - Below 30 s is healthy. Stop the test at 50 s, because the highest histogram bucket is 60 s.
+    - Below 50 is healthy. Stop the test at 100.
+    - Below 80% of the CPU limit, if a limit is set.
+    - Below 80% of the memory limit.
+    - No containers are OOMKilled.
+    - Below 6 GiB (75% of the quota). The expected size is 184.05 MB.
+    - Below 10 ms. The NKP scaling guide gives 25 ms, but that threshold applies to backend commits.
+    - No more than 3 leader changes in 10 minutes.
+    - The output of etcdctl alarm list is empty.
+    - The queue stays short. Check it in Prism Central, because CAPX has no metric for it.
+    - The CAPX logs contain no RESOURCE_EXHAUSTED errors.
+    - Below 5 min. This plan assumes 60 s.
+    - Utilization is below 80%.
+    - The plan is for 60 clusters and 1,200 machines.
+    - "Expected bottleneck: VMs per Prism Central."
+    - Export them before the 15-day retention period ends.
+    - Update this plan with the measured counts.
+    - The Limits page shows the next bottleneck.
   limits:
-    - "ok: VMs created at once, 20 VMs, 10"
-    - "ok: VMs of one Prism Central, 12,500 machines, 1200"
+    - "ok: Concurrent VM creations, 20 VMs, 10"
+    - "ok: VMs per Prism Central, 12,500 machines, 1200"
     - "ok: Prism Central: Large, up to 2,000 VMs, 1200"
-    - "look: Calls to Prism Central, not given, undefined"
-    - "look: IOPS of the storage container, 5,000 IOPS, undefined"
-    - "look: Addresses of the AHV networks for one management cluster, not given, 3600"
+    - "look: Prism Central API calls, not specified, undefined"
+    - "look: Storage container IOPS, 5,000 IOPS, undefined"
+    - "look: AHV network IP addresses per management cluster, not specified, 3600"
   books:
     - '{"book":"onprem","month":{"low":378.87,"plan":378.87,"high":378.87},"upfront":{"low":0,"plan":0,"high":0},"threads":56,"perThread":6.7655,"payments":{"once":0,"upfront":0,"termMonths":60,"month":179.92},"unpriced":0}'
     - '{"book":"aws","month":{"low":1593,"plan":1596.1,"high":1658.2},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":36.275,"payments":{"once":0,"upfront":0,"termMonths":12,"month":1596.1},"unpriced":0}'
@@ -152,31 +158,31 @@
     - '{"book":"oci","month":{"low":779.99,"plan":779.99,"high":779.99},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":17.727,"payments":{"once":0,"upfront":0,"termMonths":12,"month":779.99},"unpriced":0}'
   commitments: []
   next: Next management cluster
-  workload: "A cluster of 20 nodes is far from any limit. With 600 pods it needs 1 API server for its requests, 3 DNS replicas and a /19 for its pods. Nearest limit: Pods of a node (soft limit), 38 % used."
+  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server for the request load, 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended) (soft limit), at 38% utilization."
 700 clusters in two regions of AWS:
   plan:
-    - "700 clusters and 14,000 machines get 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge with 88 vCPU and 352 GiB. Far from any limit: 31,500 custom resources; Kubernetes recommends at most 80,000."
-    - This plan costs 3,360 USD a month on AWS. Licences are not entered. Bought in us-east-1 and eu-west-1, on demand.
+    - "The plan for 700 clusters and 14,000 machines has 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge, totaling 88 vCPU and 352 GiB RAM. Well within all limits. Closest limit: 31,500 custom resources; Kubernetes recommends at most 80,000."
+    - This plan costs $3,360/month on AWS. Licenses are not included. Instances run in us-east-1 and eu-west-1 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
-    - control plane mc1,us-east-1,virtual machines,3 × m6a.xlarge,2190,h,0.1728,378.43,0.00,,us-east-1,2026-07-20,high,karpenter-aws
-    - control plane mc1,us-east-1,block storage,"gp3, capacity",282,GiB-month,0.08,22.56,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
-    - control plane mc1,us-east-1,load balancers and gateways,"network, load-balancer",730,h,0.0225,16.43,0.00,,us-east-1,2024-07-01,medium,infracost
-    - control plane mc1,us-east-1,load balancers and gateways,"network, nat-gateway",2190,h,0.045,98.55,0.00,,us-east-1,2024-07-01,medium,infracost
-    - control plane mc1,us-east-1,load balancers and gateways,"network, public-address",2190,h,0.005,10.95,0.00,,us-east-1,undated,medium,infracost
-    - platform mc1,us-east-1,virtual machines,4 × m6a.2xlarge,2920,h,0.3456,1009.15,0.00,,us-east-1,2026-07-20,high,karpenter-aws
-    - platform mc1,us-east-1,block storage,"gp3, capacity",376,GiB-month,0.08,30.08,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
-    - control plane mc2,eu-west-1,virtual machines,3 × m6a.xlarge,2190,h,0.1926,421.79,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
-    - control plane mc2,eu-west-1,block storage,"gp3, capacity",282,GiB-month,0.089167,25.15,0.00,,eu-west-1,2026-05-13,low,headroom
-    - control plane mc2,eu-west-1,load balancers and gateways,"network, load-balancer",730,h,0.0225,16.43,0.00,,eu-west-1,2024-07-01,medium,infracost
-    - control plane mc2,eu-west-1,load balancers and gateways,"network, nat-gateway",2190,h,0.048,105.12,0.00,,eu-west-1,2026,medium,price-secondary
-    - control plane mc2,eu-west-1,load balancers and gateways,"network, public-address",2190,h,0.005,10.95,0.00,,eu-west-1,undated,medium,infracost
-    - platform mc2,eu-west-1,virtual machines,4 × m6a.2xlarge,2920,h,0.3852,1124.78,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
-    - platform mc2,eu-west-1,block storage,"gp3, capacity",376,GiB-month,0.089167,33.53,0.00,,eu-west-1,2026-05-13,low,headroom
-    - data transfer,us-east-1,data transfer,"transfer, zone, replication of etcd for us-east-1",1288.61703,GiB,0.01,12.89,0.00,,us-east-1,2024-09-25,medium,infracost
-    - data transfer,us-east-1,data transfer,"transfer, zone, scrapes across zones for us-east-1",1535.952091,GiB,0.01,15.36,0.00,,us-east-1,2024-09-25,medium,infracost
-    - data transfer,eu-west-1,data transfer,"transfer, zone, replication of etcd for eu-west-1",1288.61703,GiB,0.01,12.89,0.00,,eu-west-1,2024-09-25,medium,infracost
-    - data transfer,eu-west-1,data transfer,"transfer, zone, scrapes across zones for eu-west-1",1535.952091,GiB,0.01,15.36,0.00,,eu-west-1,2024-09-25,medium,infracost
+    - Control plane mc1,us-east-1,compute,3 × m6a.xlarge,2190,h,0.1728,378.43,0.00,,us-east-1,2026-07-20,high,karpenter-aws
+    - Control plane mc1,us-east-1,block storage,"gp3, capacity",282,GiB-month,0.08,22.56,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
+    - Control plane mc1,us-east-1,load balancers and gateways,"network, load-balancer",730,h,0.0225,16.43,0.00,,us-east-1,2024-07-01,medium,infracost
+    - Control plane mc1,us-east-1,load balancers and gateways,"network, nat-gateway",2190,h,0.045,98.55,0.00,,us-east-1,2024-07-01,medium,infracost
+    - Control plane mc1,us-east-1,load balancers and gateways,"network, public-address",2190,h,0.005,10.95,0.00,,us-east-1,undated,medium,infracost
+    - Platform workers mc1,us-east-1,compute,4 × m6a.2xlarge,2920,h,0.3456,1009.15,0.00,,us-east-1,2026-07-20,high,karpenter-aws
+    - Platform workers mc1,us-east-1,block storage,"gp3, capacity",376,GiB-month,0.08,30.08,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
+    - Control plane mc2,eu-west-1,compute,3 × m6a.xlarge,2190,h,0.1926,421.79,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
+    - Control plane mc2,eu-west-1,block storage,"gp3, capacity",282,GiB-month,0.089167,25.15,0.00,,eu-west-1,2026-05-13,low,headroom
+    - Control plane mc2,eu-west-1,load balancers and gateways,"network, load-balancer",730,h,0.0225,16.43,0.00,,eu-west-1,2024-07-01,medium,infracost
+    - Control plane mc2,eu-west-1,load balancers and gateways,"network, nat-gateway",2190,h,0.048,105.12,0.00,,eu-west-1,2026,medium,price-secondary
+    - Control plane mc2,eu-west-1,load balancers and gateways,"network, public-address",2190,h,0.005,10.95,0.00,,eu-west-1,undated,medium,infracost
+    - Platform workers mc2,eu-west-1,compute,4 × m6a.2xlarge,2920,h,0.3852,1124.78,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
+    - Platform workers mc2,eu-west-1,block storage,"gp3, capacity",376,GiB-month,0.089167,33.53,0.00,,eu-west-1,2026-05-13,low,headroom
+    - 'data transfer,us-east-1,data transfer,"transfer, zone: etcd replication (us-east-1)",1288.61703,GiB,0.01,12.89,0.00,,us-east-1,2024-09-25,medium,infracost'
+    - 'data transfer,us-east-1,data transfer,"transfer, zone: cross-zone scrapes (us-east-1)",1535.952091,GiB,0.01,15.36,0.00,,us-east-1,2024-09-25,medium,infracost'
+    - 'data transfer,eu-west-1,data transfer,"transfer, zone: etcd replication (eu-west-1)",1288.61703,GiB,0.01,12.89,0.00,,eu-west-1,2024-09-25,medium,infracost'
+    - 'data transfer,eu-west-1,data transfer,"transfer, zone: cross-zone scrapes (eu-west-1)",1535.952091,GiB,0.01,15.36,0.00,,eu-west-1,2024-09-25,medium,infracost'
     - Total,,,,,,,3360.40,0.00,,,,,
   memo:
     title: Decision memo
@@ -190,10 +196,13 @@
           ownAtStart: 0
           eachMonth: 3360.4
           lastMonth: 4899.4
+          amortizedMonthly: 3360.4
           ownEachMonth: 0
           allMonths: 155800
           later: 0
           total: 155800
+          depreciation: 0
+          tco: 155800
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -203,21 +212,21 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Start 8 × m6a.2xlarge and 6 × m6a.xlarge (for 700 clusters)"
-          - "Now: See to your quotas (Ask AWS in us-east-1 for 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways in each zone, 606 Network Load Balancers, 52 DescribeInstances calls a second, 12,109 network interfaces and 3,030 security groups, if you have not done so yet. Other regions need their own. That is for a fleet of 1,210 workload clusters in December 2029, and all that manages it.)"
-          - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 740 clusters)"
-          - "By April 2027: Replace CAPA v2.13 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
-          - "By July 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in July 2027, beyond 772 clusters)"
-          - "By February 2029: Order 2 × m6a.2xlarge (memory of the workers runs out in February 2029, beyond 1,026 clusters)"
-        survives: Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware.
+          - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Required today for 700 clusters"
+          - "Now: Review your provider quotas. A default provider quota is too low. Ask AWS for a quota of 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in the other regions. These amounts cover the forecast of 1,210 workload clusters in December 2029, plus the management plane"
+          - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027 (capacity: 740 clusters)"
+          - "By April 2027: Upgrade CAPA v2.13. CAPA v2.13 is incompatible with Cluster API v1.16, expected in April 2027"
+          - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027 (capacity: 772 clusters)"
+          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029 (capacity: 1,026 clusters)"
+        survives: Recovering from the failure of a management cluster requires more hardware. The plan tolerates the failure of a zone or a region.
         managedAfter:
           - site
           - management-cluster
           - region
         losses:
           site: No impact
-          management-cluster: 350 clusters cannot be changed for 64 min; restored elsewhere from a backup, with more hardware
-          region: 350 clusters down; the others stay managed
+          management-cluster: 350 clusters unmanaged, RTO 64 min; failover from backup requires more hardware
+          region: 350 clusters down; other clusters stay managed
         lasts: at 1,423 clusters
         next: Next management cluster
         obstacle: ""
@@ -228,10 +237,13 @@
           ownAtStart: 0
           eachMonth: 2608.3
           lastMonth: 4899.4
+          amortizedMonthly: 2608.3
           ownEachMonth: 0
           allMonths: 154300
           later: 0
           total: 154300
+          depreciation: 0
+          tco: 154300
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -241,21 +253,21 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Start 7 × m6a.2xlarge and 3 × r6i.xlarge (for 700 clusters)"
-          - "Now: See to your quotas (Ask AWS in us-east-1 for 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways in each zone, 606 Network Load Balancers, 52 DescribeInstances calls a second, 12,109 network interfaces and 3,030 security groups, if you have not done so yet. Other regions need their own. That is for a fleet of 1,210 workload clusters in December 2029, and all that manages it.)"
-          - "By February 2027: Set up 1 more management cluster in eu-west-1 (the management cluster is full (custom resources) in February 2027, beyond 711 clusters)"
-          - "By February 2027: Order 6 × m6a.xlarge and 1 × m6a.2xlarge in place of 3 × r6i.xlarge (the management cluster is full (custom resources) in February 2027, beyond 711 clusters)"
-          - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 741 clusters)"
-          - "By April 2027: Replace CAPA v2.13 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
-          - "By July 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in July 2027, beyond 772 clusters)"
-          - "By February 2029: Order 2 × m6a.2xlarge (memory of the workers runs out in February 2029, beyond 1,027 clusters)"
-        survives: Fleet management survives the loss of a zone, but not of a management cluster or a region.
+          - "Now: Launch 7 × m6a.2xlarge and 3 × r6i.xlarge. Required today for 700 clusters"
+          - "Now: Review your provider quotas. A default provider quota is too low. Ask AWS for a quota of 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in the other regions. These amounts cover the forecast of 1,210 workload clusters in December 2029, plus the management plane"
+          - "By February 2027: Add 1 management cluster in eu-west-1. The usable limit on custom resources is reached in February 2027 (capacity: 711 clusters)"
+          - "By February 2027: Order 6 × m6a.xlarge and 1 × m6a.2xlarge to replace 3 × r6i.xlarge. The usable limit on custom resources is reached in February 2027 (capacity: 711 clusters)"
+          - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027 (capacity: 741 clusters)"
+          - "By April 2027: Upgrade CAPA v2.13. CAPA v2.13 is incompatible with Cluster API v1.16, expected in April 2027"
+          - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027 (capacity: 772 clusters)"
+          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029 (capacity: 1,027 clusters)"
+        survives: The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
         managedAfter:
           - site
         losses:
           site: No impact
-          management-cluster: 700 clusters cannot be changed for 2.4 h; restored from a backup
-          region: 350 clusters down; 350 clusters cannot be changed for 2.4 h; restored from a backup
+          management-cluster: 700 clusters unmanaged, RTO 2.4 h; restore from backup
+          region: 350 clusters down; 350 clusters unmanaged, RTO 2.4 h; restore from backup
         lasts: at 712 clusters
         next: Next management cluster
         obstacle: ""
@@ -266,10 +278,13 @@
           ownAtStart: 0
           eachMonth: 3198.3
           lastMonth: 4660.6
+          amortizedMonthly: 3198.3
           ownEachMonth: 0
           allMonths: 148150
           later: 0
           total: 148150
+          depreciation: 0
+          tco: 148150
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -279,84 +294,84 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Start 8 × m6a.2xlarge and 6 × m6a.xlarge (for 700 clusters)"
-          - "Now: See to your quotas (Ask AWS in us-east-1 for 89,660 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways in each zone, 607 Network Load Balancers, 52 DescribeInstances calls a second, 12,118 network interfaces and 3,035 security groups, if you have not done so yet. Other regions need their own. That is for a fleet of 1,210 workload clusters in December 2029, and all that manages it.)"
-          - "By April 2027: Order 2 × m6a.2xlarge (memory of the workers runs out in April 2027, beyond 740 clusters)"
-          - "By April 2027: Replace CAPA v2.13 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
-          - "By July 2027: Order 6 × r6i.xlarge in place of 6 × m6a.xlarge (memory of the control plane runs out in July 2027, beyond 772 clusters)"
-          - "By February 2029: Order 2 × m6a.2xlarge (memory of the workers runs out in February 2029, beyond 1,026 clusters)"
-        survives: Fleet management survives the loss of a zone, and of a management cluster with more hardware, but not of a region.
+          - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Required today for 700 clusters"
+          - "Now: Review your provider quotas. A default provider quota is too low. Ask AWS for a quota of 89,660 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1, unless you have already done so. Do the same in the other regions. These amounts cover the forecast of 1,210 workload clusters in December 2029, plus the management plane"
+          - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027 (capacity: 740 clusters)"
+          - "By April 2027: Upgrade CAPA v2.13. CAPA v2.13 is incompatible with Cluster API v1.16, expected in April 2027"
+          - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027 (capacity: 772 clusters)"
+          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029 (capacity: 1,026 clusters)"
+        survives: The management plane does not survive the failure of a region. Recovering from the failure of a management cluster requires more hardware. The plan tolerates the failure of a zone.
         managedAfter:
           - site
           - management-cluster
         losses:
           site: No impact
-          management-cluster: 350 clusters cannot be changed for 64 min; restored elsewhere from a backup, with more hardware
-          region: 350 clusters down; 350 clusters cannot be changed for 1.7 h; restored from a backup
+          management-cluster: 350 clusters unmanaged, RTO 64 min; failover from backup requires more hardware
+          region: 350 clusters down; 350 clusters unmanaged, RTO 1.7 h; restore from backup
         lasts: at 1,382 clusters
         next: Next management cluster
         obstacle: ""
     unknowns:
-      - This layout manages everything from us-east-1; eu-west-1 has no management cluster, and the clusters there are managed remotely. (B and C)
-      - Up to 11 % of the cost rests on estimated prices.
-      - With its control plane on EKS the first option would differ by − 761 USD a month.
-      - "Not in the cost: the workload clusters themselves; backups of etcd and of the object storage; logs of the workload clusters; load balancers and addresses of applications; licences; installation, migration and training; support of software; staff; requests of queries to object storage; traffic to the internet and to your own sites; traffic of logs and traces between zones; images, repositories and backups that components keep."
+      - Some regions are managed remotely. This layout manages the whole fleet from us-east-1, so eu-west-1 has no management cluster. (B and C)
+      - Up to 11% of the cost is based on estimated prices.
+      - "Cost difference if option A uses a managed control plane (EKS): −$761/month."
+      - "Excluded costs: workload clusters; backups of etcd and object storage; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage requests from queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; stored images, repositories and backups."
     restsOn:
-      - "Prices: AWS (us-east-1 and eu-west-1), on demand, as of 2024-07-01 to 2026-07-20, some undated"
-      - "Prices: AWS (us-east-1), on demand, as of 2024-07-01 to 2026-07-20, some undated"
+      - "Price book: AWS (us-east-1 and eu-west-1), on demand (prices as of 2024-07-01 to 2026-07-20, some undated)"
+      - "Price book: AWS (us-east-1), on demand (prices as of 2024-07-01 to 2026-07-20, some undated)"
       - "Infrastructure provider: AWS"
-    recommendation: "We recommend A: 2 management clusters in 2 regions, for 3,360 USD a month. This is for 700 workload clusters with 14,000 machines in 2 regions. Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware. B costs 1,503 USD less until December 2029, but does not survive the loss of a management cluster or a region. C costs 7,647 USD less until December 2029, but does not survive the loss of a region."
+    recommendation: "Option A is selected: 2 management clusters in 2 regions, 3-year TCO $155,800. Sized for 700 workload clusters with 14,000 machines in 2 regions. Recovering from the failure of a management cluster requires more hardware. The plan tolerates the failure of a zone or a region. Option B's 3-year TCO is $1,503 lower, but it does not tolerate the failure of a management cluster or a region. Option C's 3-year TCO is $7,647 lower, but it does not tolerate the failure of a region."
   failure:
-    - Fleet management survives the loss of a zone and a region, and of a management cluster with more hardware.
+    - Recovering from the failure of a management cluster requires more hardware. The plan tolerates the failure of a zone or a region.
     - No impact
-    - 350 clusters cannot be changed for 64 min; restored elsewhere from a backup, with more hardware
-    - 350 clusters down; the others stay managed
-    - 350 clusters down; the others stay managed
+    - 350 clusters unmanaged, RTO 64 min; failover from backup requires more hardware
+    - 350 clusters down; other clusters stay managed
+    - 350 clusters down; other clusters stay managed
   layouts:
     - This plan has 2 management clusters in 2 regions. If us-east-1 fails, 350 workload clusters go down.
-    - It comes to 155,800 USD in all until December 2029. With 2 management clusters in 1 region it would be 148,153 USD, and losing a region then hits 100 % of the clusters, not 50 %.
-  rollout: '700 clusters take 6.8 h to create. The bottleneck is the provider in the largest management cluster, which has 350 of them; next: the CPU (1.5 h) and the API rate limits of Cluster API v1.13 (88 min). An upgrade in 8 h means 350 clusters at once, with 700 surge machines. This assumes 10 machines at once, each in 35 s (30 s to 40 s) with AWS: set your own pace under "More".'
+    - This layout has a TCO of $155,800 through December 2029. With 2 management clusters in 1 region, the TCO would be $148,153, and a region failure would affect 100% of the clusters instead of 50%.
+  rollout: "Creating 700 clusters takes 6.8 h. This estimate is based on the largest management cluster, which manages 350 of them. The bottleneck is machine provisioning, followed by control plane CPU (1.5 h) and API rate limiting in Cluster API v1.13 (88 min). To fit the 8-hour upgrade window, upgrade 350 clusters at a time, with 700 surge machines. This assumes that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
   steps:
-    - "In this plan us-east-1 and eu-west-1; management clusters: 2, the largest with 350 clusters and 7,000 machines."
-    - 21,000 addresses for the largest management cluster, three for each machine; no two networks overlap.
-    - VPN or leased lines; etcd never stretches over them, as members should be 1 ms apart.
-    - Argo CD ApplicationSets, Rancher Fleet or your own.
-    - one ApplicationSet with an entry for each management cluster.
-    - Vault or External Secrets; no credential of one region in another.
-    - "2 of them, each by its own load, not by the large tier throughout: the largest has 3 control-plane nodes of at least 4 vCPU and 16 GiB."
-    - Provider endpoint, storage classes, networks, image registries.
-    - "50 in each, or all where it has fewer: in us-east-1 and eu-west-1, with a check after each batch."
-    - Every alert carries its region; one place routes them.
-    - "A management cluster lost, the fleet controller lost, a region cut off: workload clusters keep running, but nothing is reconciled. The page Layouts says what each costs."
+    - This plan has 2 management clusters in us-east-1 and eu-west-1. The largest manages 350 clusters and 7,000 machines.
+    - The largest management cluster requires 21,000 addresses, three per machine. Networks must not overlap.
+    - "Use VPNs or leased lines. Do not stretch etcd across these links: the round-trip time between members should stay within 1 ms."
+    - Options include Argo CD ApplicationSets, Rancher Fleet and custom tooling.
+    - Create one ApplicationSet with an entry per management cluster.
+    - Use Vault or External Secrets. Keep each region's credentials in that region.
+    - Deploy 2 management clusters. Size each for its own load instead of using the Large scale tier everywhere. The largest has 3 control plane nodes with at least 4 vCPU and 16 GiB each.
+    - Set the provider endpoint, storage classes, networks and image registries.
+    - Create 50 clusters per region in us-east-1 and eu-west-1, or all of a region's clusters if it has fewer. Check health after each batch.
+    - Label every alert with its region, and route all alerts centrally.
+    - Simulate a management cluster failure, a fleet controller failure and an isolated region. Workload clusters keep running, but are not reconciled. The Layouts page shows the impact of each failure.
   checks:
-    - backplane above the sum of what the nodes can send
-    - 21,000 addresses, three for each machine of the largest management cluster
-    - for 14,000 machines
-    - NTP on every node
-    - no flag the version does not know
-    - 8 GiB; compaction is the API server's
-    - kubectl get flowschema shows it, and requests match it
-    - send a test alert
-    - the restore, not the backup, is the test
-    - "below 30 s is well, stop at 50 s: the histogram ends at 60 s"
-    - below 50 is well, stop at 100
-    - below 80 % of their limits, where they have limits
-    - below 80 % of their limits
-    - none
-    - "below 75 % of the quota: 6 GiB; 831.87 MB are likely in the largest management cluster"
-    - below 10 ms; the sizing guide says 25 ms, which is the bound of the backend commit
-    - no more than 3 changes in 10 minutes
-    - etcdctl alarm list is empty
-    - of 700 clusters and 14,000 machines planned
-    - "this plan says: Custom resources"
-    - export them before the retention of 15 days is over
-    - put the measured counts into this workbook
-    - the page Limits says what breaks next
+    - Backplane capacity exceeds the combined bandwidth of the nodes.
+    - The largest management cluster requires 21,000 addresses, three per machine.
+    - DNS can handle the load of 14,000 machines.
+    - NTP runs on every node.
+    - The controllers are tuned for the scale tier, and the installed versions support every flag.
+    - The quota is set to 8 GiB. The API server handles compaction.
+    - The FlowSchema appears in kubectl get flowschema, and requests match it.
+    - Confirm that metrics are collected, and send a test alert.
+    - Test a restore, not just the backup.
+    - Below 30 s is healthy. Stop the test at 50 s, because the highest histogram bucket is 60 s.
+    - Below 50 is healthy. Stop the test at 100.
+    - Below 80% of the CPU limit, if a limit is set.
+    - Below 80% of the memory limit.
+    - No containers are OOMKilled.
+    - Below 6 GiB (75% of the quota). The expected size is 831.87 MB in the largest management cluster.
+    - Below 10 ms. The NKP scaling guide gives 25 ms, but that threshold applies to backend commits.
+    - No more than 3 leader changes in 10 minutes.
+    - The output of etcdctl alarm list is empty.
+    - The plan is for 700 clusters and 14,000 machines.
+    - "Expected bottleneck: Custom resources."
+    - Export them before the 15-day retention period ends.
+    - Update this plan with the measured counts.
+    - The Limits page shows the next bottleneck.
   limits:
-    - "look: Nodes of a cluster, not given, undefined"
-    - "look: Network interfaces and addresses of a subnet, not given, undefined"
-    - "look: Security groups of a network interface, 5 groups, undefined"
-    - "look: Prefix delegation, not given, undefined"
+    - "look: Nodes per cluster, not specified, undefined"
+    - "look: Network interfaces and IP addresses per subnet, not specified, undefined"
+    - "look: Security groups per network interface, 5 groups, undefined"
+    - "look: Prefix delegation, not specified, undefined"
   books:
     - '{"book":"onprem","month":{"low":3021.1,"plan":3021.1,"high":3021.1},"upfront":{"low":117600,"plan":117600,"high":117600},"threads":1024,"perThread":2.9503,"payments":{"once":0,"upfront":117600,"termMonths":60,"month":1061.1},"unpriced":0}'
     - '{"book":"aws","month":{"low":3324.7,"plan":3360.4,"high":4731.3},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":38.186,"payments":{"once":0,"upfront":0,"termMonths":12,"month":3360.4},"unpriced":0}'
@@ -369,28 +384,28 @@
     - '{"commitment":"1yr","month":{"low":2202.2,"plan":2237.9,"high":3263.2},"year":{"low":26427,"plan":26855,"high":39159},"upfront":{"low":21740,"plan":21740,"high":28426},"eachMonth":{"low":390.57,"plan":426.25,"high":894.44},"saving":1122.5,"savingShare":0.33403}'
     - '{"commitment":"3yr","month":{"low":1549.1,"plan":1584.8,"high":2409.4},"year":{"low":18589,"plan":19017,"high":28913},"upfront":{"low":41706,"plan":41706,"high":54538},"eachMonth":{"low":390.57,"plan":426.25,"high":894.44},"saving":1775.7,"savingShare":0.5284}'
   next: Next management cluster
-  workload: "A cluster of 20 nodes is far from any limit. With 600 pods it needs 1 API server for its requests, 3 DNS replicas and a /19 for its pods. Nearest limit: Pods of a node (soft limit), 38 % used."
+  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server for the request load, 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended) (soft limit), at 38% utilization."
 150 hosted control planes:
   plan:
-    - "150 clusters and 900 machines need one management cluster: 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5 with 1,188 vCPU and 4,752 GiB. Far from any limit: 1,200 Azure resource objects; Kubernetes recommends at most 10,000."
-    - This plan costs 46,199 USD a month on Azure. Licences are not entered. Bought in eastus2, on demand.
+    - "150 clusters and 900 machines need one management cluster: 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5, totaling 1,188 vCPU and 4,752 GiB RAM. Well within all limits. Closest limit: 1,200 Azure resource objects; Kubernetes recommends at most 10,000."
+    - This plan costs $46,199/month on Azure. Licenses are not included. Instances run in eastus2 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
-    - control plane mc1,region-1,virtual machines,3 × Standard_D4s_v5,2190,h,0.192,420.48,0.00,,eastus2,2026-06-18,high,karpenter-azure
-    - control plane mc1,region-1,block storage,"premium-ssd-v2, capacity",282,GiB-month,0.08,22.56,0.00,,eastus2,undated,low,headroom
-    - control plane mc1,region-1,block storage,"standard-ssd-e10, disk",3,disk-month,9.6,28.80,0.00,,eastus2,2026,high,azure-finops
-    - control plane mc1,region-1,load balancers and gateways,"network, load-balancer",730,h,0.025,18.25,0.00,,eastus2,undated,low,price-secondary
-    - control plane mc1,region-1,load balancers and gateways,"network, nat-gateway",730,h,0.045,32.85,0.00,,eastus2,undated,low,price-secondary
-    - control plane mc1,region-1,load balancers and gateways,"network, public-address",730,h,0.005,3.65,0.00,,eastus2,undated,low,price-secondary
-    - platform mc1,region-1,virtual machines,3 × Standard_D8s_v5,2190,h,0.384,840.96,0.00,,eastus2,2026-06-18,high,karpenter-azure
-    - platform mc1,region-1,block storage,"premium-ssd-v2, capacity",282,GiB-month,0.08,22.56,0.00,,eastus2,undated,low,headroom
-    - platform mc1,region-1,block storage,"standard-ssd-e10, disk",3,disk-month,9.6,28.80,0.00,,eastus2,2026,high,azure-finops
-    - hosted control planes mc1,region-1,virtual machines,72 × Standard_D16s_v5,52560,h,0.768,40366.08,0.00,,eastus2,2026-06-18,high,karpenter-azure
-    - hosted control planes mc1,region-1,block storage,"premium-ssd-v2, capacity",12312,GiB-month,0.08,984.96,0.00,,eastus2,undated,low,headroom
-    - hosted control planes mc1,region-1,block storage,"standard-ssd-e10, disk",72,disk-month,9.6,691.20,0.00,,eastus2,2026,high,azure-finops
-    - hosted control planes mc1,region-1,load balancers and gateways,"network, load-balancer",109500,h,0.025,2737.50,0.00,,eastus2,undated,low,price-secondary
-    - data transfer,region-1,data transfer,"transfer, zone, replication of etcd for region-1",311.752316,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth
-    - data transfer,region-1,data transfer,"transfer, zone, scrapes across zones for region-1",177.145749,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth
+    - Control plane mc1,region-1,compute,3 × Standard_D4s_v5,2190,h,0.192,420.48,0.00,,eastus2,2026-06-18,high,karpenter-azure
+    - Control plane mc1,region-1,block storage,"premium-ssd-v2, capacity",282,GiB-month,0.08,22.56,0.00,,eastus2,undated,low,headroom
+    - Control plane mc1,region-1,block storage,"standard-ssd-e10, disk",3,disk-month,9.6,28.80,0.00,,eastus2,2026,high,azure-finops
+    - Control plane mc1,region-1,load balancers and gateways,"network, load-balancer",730,h,0.025,18.25,0.00,,eastus2,undated,low,price-secondary
+    - Control plane mc1,region-1,load balancers and gateways,"network, nat-gateway",730,h,0.045,32.85,0.00,,eastus2,undated,low,price-secondary
+    - Control plane mc1,region-1,load balancers and gateways,"network, public-address",730,h,0.005,3.65,0.00,,eastus2,undated,low,price-secondary
+    - Platform workers mc1,region-1,compute,3 × Standard_D8s_v5,2190,h,0.384,840.96,0.00,,eastus2,2026-06-18,high,karpenter-azure
+    - Platform workers mc1,region-1,block storage,"premium-ssd-v2, capacity",282,GiB-month,0.08,22.56,0.00,,eastus2,undated,low,headroom
+    - Platform workers mc1,region-1,block storage,"standard-ssd-e10, disk",3,disk-month,9.6,28.80,0.00,,eastus2,2026,high,azure-finops
+    - Hosted control planes mc1,region-1,compute,72 × Standard_D16s_v5,52560,h,0.768,40366.08,0.00,,eastus2,2026-06-18,high,karpenter-azure
+    - Hosted control planes mc1,region-1,block storage,"premium-ssd-v2, capacity",12312,GiB-month,0.08,984.96,0.00,,eastus2,undated,low,headroom
+    - Hosted control planes mc1,region-1,block storage,"standard-ssd-e10, disk",72,disk-month,9.6,691.20,0.00,,eastus2,2026,high,azure-finops
+    - Hosted control planes mc1,region-1,load balancers and gateways,"network, load-balancer",109500,h,0.025,2737.50,0.00,,eastus2,undated,low,price-secondary
+    - 'data transfer,region-1,data transfer,"transfer, zone: etcd replication (region-1)",311.752316,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
+    - 'data transfer,region-1,data transfer,"transfer, zone: cross-zone scrapes (region-1)",177.145749,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
     - Total,,,,,,,46198.65,0.00,,,,,
   memo:
     title: Decision memo
@@ -404,10 +419,13 @@
           ownAtStart: 0
           eachMonth: 46199
           lastMonth: 77968
+          amortizedMonthly: 46199
           ownEachMonth: 0
           allMonths: 2164800
           later: 0
           total: 2164800
+          depreciation: 0
+          tco: 2164800
           until: 2029-12-01
           months: 36
           toClusters: 259
@@ -417,51 +435,51 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Start 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5 (for 150 clusters)"
-          - "Now: See to your quotas (Ask Azure for 14,436 vCPU and 520 public IP addresses. Use more than one subscription: 2 with 200 route tables each, if you have not done so yet. Look up whether your subscription has 14,436 vCPU in the VM family. That is for a fleet of 259 workload clusters in December 2029, and all that manages it.)"
-          - "By January 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in January 2027, beyond 151 clusters)"
-          - "By February 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2027, beyond 153 clusters)"
-          - "By March 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in March 2027, beyond 155 clusters)"
-          - "By April 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in April 2027, beyond 157 clusters)"
-          - "By April 2027: Replace CAPZ v1.26 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
-          - "By May 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in May 2027, beyond 160 clusters)"
-          - "By June 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2027, beyond 162 clusters)"
-          - "By July 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2027, beyond 164 clusters)"
-          - "By August 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2027, beyond 168 clusters)"
-          - "By September 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in September 2027, beyond 170 clusters)"
-          - "By October 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in October 2027, beyond 172 clusters)"
-          - "By December 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in December 2027, beyond 177 clusters)"
-          - "By January 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in January 2028, beyond 181 clusters)"
-          - "By February 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2028, beyond 183 clusters)"
-          - "By March 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in March 2028, beyond 187 clusters)"
-          - "By April 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in April 2028, beyond 189 clusters)"
-          - "By May 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in May 2028, beyond 192 clusters)"
-          - "By June 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2028, beyond 194 clusters)"
-          - "By July 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2028, beyond 198 clusters)"
-          - "By August 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2028, beyond 200 clusters)"
-          - "By September 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in September 2028, beyond 204 clusters)"
-          - "By October 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in October 2028, beyond 206 clusters)"
-          - "By November 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in November 2028, beyond 211 clusters)"
-          - "By December 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in December 2028, beyond 213 clusters)"
-          - "By January 2029: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in January 2029, beyond 217 clusters)"
-          - "By February 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2029, beyond 219 clusters)"
-          - "By March 2029: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in March 2029, beyond 224 clusters)"
-          - "By April 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in April 2029, beyond 226 clusters)"
-          - "By May 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in May 2029, beyond 230 clusters)"
-          - "By June 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2029, beyond 234 clusters)"
-          - "By July 2029: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2029, beyond 238 clusters)"
-          - "By August 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2029, beyond 241 clusters)"
-          - "By September 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in September 2029, beyond 245 clusters)"
-          - "By October 2029: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in October 2029, beyond 249 clusters)"
-          - "By November 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in November 2029, beyond 251 clusters)"
-          - "By December 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in December 2029, beyond 256 clusters)"
-        survives: Fleet management survives the loss of a zone, but not of a management cluster or a region.
+          - "Now: Launch 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5. Required today for 150 clusters"
+          - "Now: Review your provider quotas. A default provider quota is too low. Ask Azure for a quota of 14,436 vCPU and 520 public IP addresses. Spread the load across more than one subscription (2 are needed, with up to 200 route tables each), unless you have already done so. Check that your subscription allows 14,436 vCPU in the VM family. These amounts cover the forecast of 259 workload clusters in December 2029, plus the management plane"
+          - "By January 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2027 (capacity: 151 clusters)"
+          - "By February 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027 (capacity: 153 clusters)"
+          - "By March 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2027 (capacity: 155 clusters)"
+          - "By April 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027 (capacity: 157 clusters)"
+          - "By April 2027: Upgrade CAPZ v1.26. CAPZ v1.26 is incompatible with Cluster API v1.16, expected in April 2027"
+          - "By May 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2027 (capacity: 160 clusters)"
+          - "By June 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2027 (capacity: 162 clusters)"
+          - "By July 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027 (capacity: 164 clusters)"
+          - "By August 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2027 (capacity: 168 clusters)"
+          - "By September 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2027 (capacity: 170 clusters)"
+          - "By October 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2027 (capacity: 172 clusters)"
+          - "By December 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2027 (capacity: 177 clusters)"
+          - "By January 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028 (capacity: 181 clusters)"
+          - "By February 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2028 (capacity: 183 clusters)"
+          - "By March 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2028 (capacity: 187 clusters)"
+          - "By April 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2028 (capacity: 189 clusters)"
+          - "By May 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2028 (capacity: 192 clusters)"
+          - "By June 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2028 (capacity: 194 clusters)"
+          - "By July 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028 (capacity: 198 clusters)"
+          - "By August 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2028 (capacity: 200 clusters)"
+          - "By September 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2028 (capacity: 204 clusters)"
+          - "By October 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2028 (capacity: 206 clusters)"
+          - "By November 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2028 (capacity: 211 clusters)"
+          - "By December 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2028 (capacity: 213 clusters)"
+          - "By January 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029 (capacity: 217 clusters)"
+          - "By February 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2029 (capacity: 219 clusters)"
+          - "By March 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2029 (capacity: 224 clusters)"
+          - "By April 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2029 (capacity: 226 clusters)"
+          - "By May 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2029 (capacity: 230 clusters)"
+          - "By June 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2029 (capacity: 234 clusters)"
+          - "By July 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2029 (capacity: 238 clusters)"
+          - "By August 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2029 (capacity: 241 clusters)"
+          - "By September 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2029 (capacity: 245 clusters)"
+          - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029 (capacity: 249 clusters)"
+          - "By November 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2029 (capacity: 251 clusters)"
+          - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029 (capacity: 256 clusters)"
+        survives: The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
         managedAfter:
           - site
         losses:
           site: No impact
-          management-cluster: 150 clusters down; restored from a backup
-          region: 150 clusters down; restored from a backup
+          management-cluster: 150 clusters down; restore from backup
+          region: 150 clusters down; restore from backup
         lasts: at 1,001 clusters
         next: Next management cluster
         obstacle: ""
@@ -472,10 +490,13 @@
           ownAtStart: 0
           eachMonth: 48785
           lastMonth: 79971
+          amortizedMonthly: 48785
           ownEachMonth: 0
           allMonths: 2248600
           later: 0
           total: 2248600
+          depreciation: 0
+          tco: 2248600
           until: 2029-12-01
           months: 36
           toClusters: 259
@@ -485,112 +506,111 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Start 74 × Standard_D16s_v5, 6 × Standard_D8s_v5 and 6 × Standard_D4s_v5 (for 150 clusters)"
-          - "Now: See to your quotas (Ask Azure for 14,488 vCPU and 522 public IP addresses. Use more than one subscription: 2 with 200 route tables each, if you have not done so yet. Look up whether your subscription has 14,488 vCPU in the VM family. That is for a fleet of 259 workload clusters in December 2029, and all that manages it.)"
-          - "By February 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2027, beyond 152 clusters)"
-          - "By March 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in March 2027, beyond 156 clusters)"
-          - "By April 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in April 2027, beyond 157 clusters)"
-          - "By April 2027: Replace CAPZ v1.26 with a newer version (Cluster API v1.16, due in April 2027, does not work with it)"
-          - "By June 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2027, beyond 162 clusters)"
-          - "By July 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2027, beyond 166 clusters)"
-          - "By August 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2027, beyond 167 clusters)"
-          - "By September 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in September 2027, beyond 170 clusters)"
-          - "By October 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in October 2027, beyond 174 clusters)"
-          - "By November 2027: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in November 2027, beyond 175 clusters)"
-          - "By December 2027: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in December 2027, beyond 178 clusters)"
-          - "By January 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in January 2028, beyond 182 clusters)"
-          - "By February 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2028, beyond 183 clusters)"
-          - "By March 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in March 2028, beyond 186 clusters)"
-          - "By May 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in May 2028, beyond 192 clusters)"
-          - "By June 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2028, beyond 196 clusters)"
-          - "By July 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2028, beyond 197 clusters)"
-          - "By August 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2028, beyond 200 clusters)"
-          - "By September 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in September 2028, beyond 204 clusters)"
-          - "By October 2028: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in October 2028, beyond 208 clusters)"
-          - "By November 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in November 2028, beyond 212 clusters)"
-          - "By December 2028: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in December 2028, beyond 213 clusters)"
-          - "By January 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in January 2029, beyond 216 clusters)"
-          - "By February 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in February 2029, beyond 220 clusters)"
-          - "By April 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in April 2029, beyond 226 clusters)"
-          - "By May 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in May 2029, beyond 230 clusters)"
-          - "By June 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in June 2029, beyond 234 clusters)"
-          - "By July 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in July 2029, beyond 238 clusters)"
-          - "By August 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in August 2029, beyond 242 clusters)"
-          - "By September 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in September 2029, beyond 246 clusters)"
-          - "By October 2029: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in October 2029, beyond 250 clusters)"
-          - "By November 2029: Order 1 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in November 2029, beyond 251 clusters)"
-          - "By December 2029: Order 2 × Standard_D16s_v5 (CPU of the nodes of hosted control planes runs out in December 2029, beyond 256 clusters)"
-        survives: Fleet management survives the loss of a zone, but not of a management cluster or a region.
+          - "Now: Launch 74 × Standard_D16s_v5, 6 × Standard_D8s_v5 and 6 × Standard_D4s_v5. Required today for 150 clusters"
+          - "Now: Review your provider quotas. A default provider quota is too low. Ask Azure for a quota of 14,488 vCPU and 522 public IP addresses. Spread the load across more than one subscription (2 are needed, with up to 200 route tables each), unless you have already done so. Check that your subscription allows 14,488 vCPU in the VM family. These amounts cover the forecast of 259 workload clusters in December 2029, plus the management plane"
+          - "By February 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027 (capacity: 152 clusters)"
+          - "By March 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2027 (capacity: 156 clusters)"
+          - "By April 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027 (capacity: 157 clusters)"
+          - "By April 2027: Upgrade CAPZ v1.26. CAPZ v1.26 is incompatible with Cluster API v1.16, expected in April 2027"
+          - "By June 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2027 (capacity: 162 clusters)"
+          - "By July 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027 (capacity: 166 clusters)"
+          - "By August 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2027 (capacity: 167 clusters)"
+          - "By September 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2027 (capacity: 170 clusters)"
+          - "By October 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2027 (capacity: 174 clusters)"
+          - "By November 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2027 (capacity: 175 clusters)"
+          - "By December 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2027 (capacity: 178 clusters)"
+          - "By January 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028 (capacity: 182 clusters)"
+          - "By February 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2028 (capacity: 183 clusters)"
+          - "By March 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2028 (capacity: 186 clusters)"
+          - "By May 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2028 (capacity: 192 clusters)"
+          - "By June 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2028 (capacity: 196 clusters)"
+          - "By July 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028 (capacity: 197 clusters)"
+          - "By August 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2028 (capacity: 200 clusters)"
+          - "By September 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2028 (capacity: 204 clusters)"
+          - "By October 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2028 (capacity: 208 clusters)"
+          - "By November 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2028 (capacity: 212 clusters)"
+          - "By December 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2028 (capacity: 213 clusters)"
+          - "By January 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029 (capacity: 216 clusters)"
+          - "By February 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2029 (capacity: 220 clusters)"
+          - "By April 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2029 (capacity: 226 clusters)"
+          - "By May 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2029 (capacity: 230 clusters)"
+          - "By June 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2029 (capacity: 234 clusters)"
+          - "By July 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2029 (capacity: 238 clusters)"
+          - "By August 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2029 (capacity: 242 clusters)"
+          - "By September 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2029 (capacity: 246 clusters)"
+          - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029 (capacity: 250 clusters)"
+          - "By November 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2029 (capacity: 251 clusters)"
+          - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029 (capacity: 256 clusters)"
+        survives: The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
         managedAfter:
           - site
         losses:
           site: No impact
-          management-cluster: 75 clusters down; restored from a backup
-          region: 150 clusters down; restored from a backup
+          management-cluster: 75 clusters down; restore from backup
+          region: 150 clusters down; restore from backup
         lasts: at 2,001 clusters
-        next: Outgrown
+        next: Capacity exceeded
         obstacle: ""
     unknowns:
-      - "Hosted control planes need 72 nodes of their own, for their cores. The API requests of their operators are not modelled: in a public report of 440 hosted clusters, API servers with 64 GiB ran out of memory. (A)"
-      - A new version for all 150 hosted control planes of a management cluster at once starts 2,925 more pods, for which the nodes have room. (A)
-      - "Hosted control planes need 74 nodes of their own, for their cores. The API requests of their operators are not modelled: in a public report of 440 hosted clusters, API servers with 64 GiB ran out of memory. (B)"
-      - 1 more warning, listed with the plan.
-      - Up to 8.3 % of the cost rests on estimated prices.
-      - With its control plane on AKS the first option would differ by − 417 USD a month.
-      - "Not in the cost: the workload clusters themselves; backups of etcd and of the object storage; logs of the workload clusters; load balancers and addresses of applications; licences; installation, migration and training; support of software; staff; requests of queries to object storage; traffic to the internet and to your own sites; traffic of logs and traces between zones; images, repositories and backups that components keep."
+      - Hosted control planes require 72 dedicated nodes. The node count is driven by cores. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory. (A)
+      - Upgrading all hosted control planes at once starts 2,925 surge pods. The planned nodes can absorb this surge for all 150 control planes on a management cluster. (A)
+      - Hosted control planes require 74 dedicated nodes. The node count is driven by cores. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory. (B)
+      - The plan has 1 more warning.
+      - Up to 8.3% of the cost is based on estimated prices.
+      - "Cost difference if option A uses a managed control plane (AKS): −$417/month."
+      - "Excluded costs: workload clusters; backups of etcd and object storage; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage requests from queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; stored images, repositories and backups."
     restsOn:
-      - "Prices: Azure (eastus2), on demand, as of 2023-08 to 2026-06-18, some undated"
-      - "Control-plane machines per cluster: 0"
-      - "Control planes without machines: hosted here by HyperShift"
+      - "Price book: Azure (eastus2), on demand (prices as of 2023-08 to 2026-06-18, some undated)"
+      - "Control plane type: Hosted (HyperShift)"
       - "Infrastructure provider: Azure"
-    recommendation: "We recommend A: one management cluster, for 46,199 USD a month. It costs least until December 2029. It has the fewest virtual machines to run. This is for 150 workload clusters with 900 machines. Fleet management survives the loss of a zone, but not of a management cluster or a region. B costs 83,780 USD more until December 2029."
+    recommendation: "Option A is selected: one management cluster, 3-year TCO $2,164,816. It has the lowest 3-year TCO. It has the fewest VMs. Sized for 150 workload clusters with 900 machines. The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone. Option B's 3-year TCO is $83,780 higher."
   failure:
-    - Fleet management survives the loss of a zone, but not of a management cluster or a region.
+    - The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
     - No impact
-    - 150 clusters down; restored from a backup
-    - 150 clusters down; restored from a backup
+    - 150 clusters down; restore from backup
+    - 150 clusters down; restore from backup
   layouts:
     - One management cluster is enough for 150 clusters. If region-1 fails, 150 workload clusters go down.
-    - At 2,164,816 USD in all until December 2029, it is the cheapest layout that works.
-  rollout: '150 clusters take 3 h to create. The bottleneck is the provider; next: the CPU (18 min) and the controllers as measured by Metal3 (14 min). An upgrade in 8 h means 22 clusters at once, with 22 surge machines. This assumes 10 machines at once, each in 2 min (2 min to 5 min) with Azure: set your own pace under "More".'
+    - This is the lowest-cost viable layout, with a TCO of $2,164,816 through December 2029.
+  rollout: "Creating 150 clusters takes 3 h. The bottleneck is machine provisioning, followed by control plane CPU (18 min) and controller throughput as benchmarked by Metal3 (14 min). To fit the 8-hour upgrade window, upgrade 22 clusters at a time, with 22 surge machines. This assumes that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
   steps:
-    - "Management clusters in this plan: 1, shards in each: 1. Each shard needs its own set of controllers in its own namespace; CAPX cannot be sharded."
-    - One namespace per shard, since --namespace takes only one. Labels for owner, tier and region help people and policies; they do not divide the work of the controllers.
-    - API servers behind a load balancer that survives the loss of a node, etcd members 1 ms apart.
-    - Quota 8 GiB, heartbeat 100 ms, election timeout 1,000 ms; snapshot count and compaction stay at their defaults.
-    - "3 control-plane nodes of at least 4 vCPU and 16 GiB and 3 workers: 78 nodes, 1,188 vCPU and 4,752 GiB in all."
-    - "500 IOPS and a WAL fsync p99 below 10 ms, measured before etcd runs there, never beside it, and as it writes: in sequence, with an fdatasync after each write."
-    - "Sets of controllers in each management cluster: 1. Each further set runs in its own namespace, with --namespace and its own lease; only one set runs the webhooks."
-    - A FlowSchema with the real service accounts and all groups, and a priority level with more seats than before.
-    - "Stop the controllers of one shard: its queue stops, and the others keep working. Logs that mention a namespace prove less."
-    - "In batches of 10 and 50, one after the other, until 150 are there: 11 batches, 3.92 h with pauses."
-    - Reconcile p99 by controller and namespace; up to 900 machines.
-    - Loki or EFK, with a retention you can pay for.
-    - State of all 150 clusters of the fleet, use by shard, the ten slowest reconciles.
+    - This plan has 1 management cluster and 1 shard per management cluster. Each shard requires its own set of controllers in a separate namespace. CAPX cannot be sharded.
+    - Use one namespace per shard, because --namespace accepts only one value. Owner, tier and region labels are useful for operators and policies, but do not divide work among controllers.
+    - Put the API servers behind a load balancer that tolerates a node failure. Keep the round-trip time between etcd members within 1 ms.
+    - Set the quota to 8 GiB, the heartbeat interval to 100 ms and the election timeout to 1,000 ms. Keep the default snapshot count and compaction settings.
+    - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 3 workers. Total: 78 nodes, 1,188 vCPU and 4,752 GiB RAM."
+    - Run this test before you install etcd, never on a live etcd node. Like etcd, it writes sequentially and calls fdatasync after each write. The targets are 500 IOPS and a WAL fsync p99 below 10 ms.
+    - Deploy 1 set of controllers per management cluster. Each additional set runs in a separate namespace, with its own --namespace flag and lease. Only one set serves the webhooks.
+    - Create a FlowSchema that matches the actual Cluster API service accounts and all of its API groups. Assign it a priority level with more seats than the controllers had before.
+    - Stop the controllers of one shard. Confirm that its queue stops while the other shards keep working. This is stronger evidence than searching the logs for a namespace.
+    - Create clusters in consecutive batches of 10 and 50 until you have 150. This takes 11 batches and 3.92 h, including pauses.
+    - Track reconcile p99 by controller and namespace, up to 900 machines.
+    - Use Loki or EFK, with a retention period that fits your budget.
+    - Show the status of your 150 clusters, resource usage per shard and the 10 slowest reconciles.
   checks:
-    - backplane above the sum of what the nodes can send
-    - 2,700 addresses, three for each machine of the largest management cluster
-    - for 900 machines
-    - NTP on every node
-    - no flag the version does not know
-    - 8 GiB; compaction is the API server's
-    - kubectl get flowschema shows it, and requests match it
-    - send a test alert
-    - the restore, not the backup, is the test
-    - "below 30 s is well, stop at 50 s: the histogram ends at 60 s"
-    - below 50 is well, stop at 100
-    - below 80 % of their limits, where they have limits
-    - below 80 % of their limits
-    - none
-    - "below 75 % of the quota: 6 GiB; 615.96 MB are likely"
-    - below 10 ms; the sizing guide says 25 ms, which is the bound of the backend commit
-    - no more than 3 changes in 10 minutes
-    - etcdctl alarm list is empty
-    - of 150 clusters and 900 machines planned
-    - "this plan says: Objects of one type"
-    - export them before the retention of 15 days is over
-    - put the measured counts into this workbook
-    - the page Limits says what breaks next
+    - Backplane capacity exceeds the combined bandwidth of the nodes.
+    - The largest management cluster requires 2,700 addresses, three per machine.
+    - DNS can handle the load of 900 machines.
+    - NTP runs on every node.
+    - The controllers are tuned for the scale tier, and the installed versions support every flag.
+    - The quota is set to 8 GiB. The API server handles compaction.
+    - The FlowSchema appears in kubectl get flowschema, and requests match it.
+    - Confirm that metrics are collected, and send a test alert.
+    - Test a restore, not just the backup.
+    - Below 30 s is healthy. Stop the test at 50 s, because the highest histogram bucket is 60 s.
+    - Below 50 is healthy. Stop the test at 100.
+    - Below 80% of the CPU limit, if a limit is set.
+    - Below 80% of the memory limit.
+    - No containers are OOMKilled.
+    - Below 6 GiB (75% of the quota). The expected size is 615.96 MB.
+    - Below 10 ms. The NKP scaling guide gives 25 ms, but that threshold applies to backend commits.
+    - No more than 3 leader changes in 10 minutes.
+    - The output of etcdctl alarm list is empty.
+    - The plan is for 150 clusters and 900 machines.
+    - "Expected bottleneck: Objects per resource type."
+    - Export them before the 15-day retention period ends.
+    - Update this plan with the measured counts.
+    - The Limits page shows the next bottleneck.
   limits: []
   books:
     - '{"book":"onprem","month":{"low":9063.3,"plan":9818.5,"high":19259},"upfront":{"low":352800,"plan":382200,"high":749700},"threads":3328,"perThread":2.9503,"payments":{"once":0,"upfront":382200,"termMonths":60,"month":3448.6},"unpriced":0}'
@@ -604,5 +624,5 @@
     - '{"commitment":"1yr","month":{"low":28035,"plan":30249,"high":58368},"year":{"low":336420,"plan":362990,"high":700420},"upfront":{"low":283240,"plan":308140,"high":624330},"eachMonth":{"low":4431.4,"plan":4571.1,"high":6340.4},"saving":15949,"savingShare":0.34523}'
     - '{"commitment":"3yr","month":{"low":19545,"plan":21013,"high":39656},"year":{"low":234540,"plan":252160,"high":475870},"upfront":{"low":544090,"plan":591920,"high":1199400},"eachMonth":{"low":4431.4,"plan":4571.1,"high":6340.4},"saving":25185,"savingShare":0.54515}'
   next: Next management cluster
-  workload: "A cluster of 6 nodes is far from any limit. With 180 pods it needs 1 API server for its requests, 3 DNS replicas and a /21 for its pods. Nearest limit: Pods of a node (soft limit), 38 % used."
-measured: 287 of 290 measured figures are within the model's range. 103 more were used to fit constants, and 27 are only shown. 45 checks have no range.
+  workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server for the request load, 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended) (soft limit), at 38% utilization."
+measured: 287 of 290 measurements fall within the model's predicted range. Another 103 were used to calibrate parameters, and 27 are for reference only. 45 validation checks have no predicted range.
