@@ -1,9 +1,11 @@
 import {max, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {growthAt, scenarioAt} from "../growth/fleet.js";
+import {withFixedPacking} from "../cost/hosts.js";
 import {type GrowthAhead, growthOf} from "../growth/growth.js";
+import type {GrowthMonth} from "../growth/inventory.js";
 import {plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
+import type {DrawnPlans} from "./draws.js";
 import {drawnPlansAt} from "./growth-risk.js";
 import {parseUncertainty} from "./link.js";
 import {validSpreads} from "./marks.js";
@@ -13,16 +15,22 @@ import {roundDrawn, summaryOf} from "./summary.js";
 /**
  * Returns the P90 budget in USD: the TCO that 90% of simulations stay below, to three digits and never below the plan's TCO.
  * It is `undefined` without prices. Only the first and the last month are simulated. Each simulation scales the plan's
- * purchases, monthly payments and depreciation by how much those two months differ from the plan.
+ * purchases, monthly payments and depreciation by how much those two months differ from the plan. New servers keep the plan's
+ * model and packing gaps.
  */
 export function budgetOf(
-  {growth, money, catalog}: GrowthAhead,
+  {growth, months, money, catalog}: GrowthAhead,
   uncertainty: Uncertainty = certainAsData
 ): number | undefined {
   if (!money) return undefined;
-  const ends = [0, money.months];
-  const drawn = drawnPlansAt(ends, growth, catalog, uncertainty).map(({results}) => results);
-  const planned = ends.map((month) => plan(scenarioAt(growth.scenario, growthAt(month, growth)), catalog).cost);
+  const ends = [0, money.months].map((month) => {
+    const {scenario, cost} = (months[month] as GrowthMonth).plan;
+    const simulated = withFixedPacking(cost?.hosts, catalog);
+    const [drawn] = drawnPlansAt([month], growth, simulated, uncertainty) as [DrawnPlans];
+    return {results: drawn.results, cost: plan(scenario, simulated).cost};
+  });
+  const drawn = ends.map(({results}) => results);
+  const planned = ends.map(({cost}) => cost);
   const dearer = (key: "upfront" | "eachMonth" | "month", draw: number, of: (usd: number[]) => number | undefined) =>
     (of(drawn.map((results) => results[key][draw] ?? 0)) ?? 0) /
     (of(planned.map((cost) => cost?.[key].plan ?? 0)) || Number.NaN);

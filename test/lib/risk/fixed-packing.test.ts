@@ -1,0 +1,33 @@
+import {quantile} from "d3-array";
+import {expect, test} from "vitest";
+import {withFixedPacking} from "../../../src/lib/cost/hosts.js";
+import {withServer} from "../../../src/lib/cost/servers.js";
+import {plan} from "../../../src/lib/plan/plan.js";
+import {drawPlans, sampleOf} from "../../../src/lib/risk/draws.js";
+import {parametersOf, uncertainOnes} from "../../../src/lib/risk/parameters.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {onprem} from "../../priced.js";
+
+const fleets: readonly ScenarioInput[] = [
+  {clusters: 60, provider: "metal3"},
+  {clusters: 300, machines: 6_000, provider: "metal3", centraliseMetrics: true},
+  {clusters: 300, hosts: "new", controlPlaneMachines: 0, hostedControlPlanes: "hypershift"}
+];
+
+test.each(fleets)("fixed packing reproduces the cost of the plan that it came from: %j", (input) => {
+  const {cost} = plan(input, onprem);
+  const fixed = plan(input, withFixedPacking(cost?.hosts, onprem)).cost;
+  expect(cost?.upfront.plan).toBeGreaterThan(0);
+  expect([fixed?.upfront.plan, fixed?.month.plan]).toEqual([cost?.upfront.plan, cost?.month.plan]);
+});
+
+test.each(fleets)("the P90 with fixed packing is within 5 percent of the P90 from packing every draw: %j", (input) => {
+  const planned = plan(input, onprem);
+  const sample = sampleOf(uncertainOnes(parametersOf(planned, onprem, {})), 100, 1);
+  const hosts = planned.cost?.hosts;
+  const [fixed = Number.NaN, packed = Number.NaN] = [
+    withFixedPacking(hosts, onprem),
+    withServer(hosts?.[0]?.server, onprem)
+  ].map((catalog) => quantile(drawPlans(input, catalog, sample).results.month, 0.9));
+  expect(Math.abs(fixed / packed - 1)).toBeLessThan(0.05);
+});
