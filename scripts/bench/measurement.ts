@@ -1,0 +1,30 @@
+/** Defines one line of the benchmark's report, and how repeated runs are combined into it. */
+
+import {median} from "d3";
+import {formatNumber} from "../../src/lib/text/format.js";
+
+export interface Measurement {
+  readonly name: string;
+  readonly value: number;
+  readonly unit: "ms" | "kB";
+  readonly budget?: number;
+  /** The same measurement at the commit that is being compared. */
+  readonly other?: number;
+}
+
+export function formatMeasurement({name, value, unit, budget, other}: Measurement, otherCommit?: string): string {
+  const amount = (number: number) => `${formatNumber(Math.round(number))} ${unit}`;
+  const verdict = budget === undefined ? "" : `${value <= budget ? "within" : "OVER"} ${amount(budget)}`;
+  const ratio = other === undefined ? "" : ` (${(value / other).toFixed(2)}× ${otherCommit})`;
+  return `${amount(value).padStart(10)}  ${verdict.padEnd(16)}  ${name}${ratio}`;
+}
+
+/**
+ * Returns the median time of our run and, if there is one, of the other commit's. They take turns, so that a noisy machine
+ * affects both alike.
+ */
+export function compareRuns(runs: readonly (() => number)[], rounds: number): Pick<Measurement, "value" | "other"> {
+  const times = Array.from({length: rounds}, () => runs.map((run) => run()));
+  const [value = Number.NaN, other] = runs.map((_, index) => median(times, (round) => round[index]));
+  return {value, ...(other !== undefined && {other})};
+}
