@@ -2,9 +2,12 @@
 
 import {Generators} from "observablehq:stdlib";
 import type {Catalog} from "../lib/catalog/tables.js";
+import {listAssumptions} from "../lib/compare/assumptions.js";
 import type {FieldKey, ScenarioInput} from "../lib/scenario/fields.js";
 import {type FromLink, formatLink} from "../lib/scenario/link.js";
 import {openingScenario} from "../lib/scenario/scale-tiers.js";
+import {completeScenario} from "../lib/scenario/scenario.js";
+import {assumptionList} from "./assumptions.js";
 import {button, el, markDeferredStale} from "./dom.js";
 import {beforeAddressChange} from "./kept.js";
 import {formatSharedAddress, readAddress, writeAddress} from "./scenario/address.js";
@@ -14,6 +17,7 @@ import {settingsDrawer} from "./scenario/drawer.js";
 import {fileMenu, shareButton} from "./scenario/file-menu.js";
 import {type Changes, ScenarioStore} from "./scenario/store.js";
 import {remember} from "./storage.js";
+import {today} from "./today.js";
 
 export type {Changes};
 
@@ -72,7 +76,7 @@ export function scenarioInput(catalog: Catalog, fallback = openingScenario): HTM
 
   document.querySelector(".site .tools")?.append(fileMenu(store, load), shareButton(store));
   document.querySelector("main")?.after(drawer.element);
-  document.querySelector("main")?.append(toast(store), spokenHeading(), printedLink(store));
+  document.querySelector("main")?.append(toast(store), spokenHeading(), printedInputs(store), printedLink(store));
 
   page = {store, edit: drawer.edit};
   announcePage(page);
@@ -192,6 +196,16 @@ function spokenHeading(): HTMLElement {
     }, SPEAK_AFTER_MS);
   });
   if (heading) observer.observe(heading, {childList: true, subtree: true, characterData: true});
+  return element;
+}
+
+/** Lists the inputs on paper, where the input bar is hidden. */
+function printedInputs(store: ScenarioStore): HTMLElement {
+  const element = el("div", "printed-inputs print-only");
+  addEventListener("beforeprint", () => {
+    const assumptions = listAssumptions(completeScenario(store.value, store.catalog), store.catalog, today());
+    element.replaceChildren(assumptionList(assumptions, [`Data version: ${store.catalog.version}.`]));
+  });
   return element;
 }
 

@@ -26,16 +26,17 @@ export function readAddress(catalog: Catalog, fallback: ScenarioInput): OpenedAd
   return {...opened, baseline, problems: [...opened.problems, ...problems.map((problem) => `Baseline: ${problem}`)]};
 }
 
-/** A comparison link opens its selected plan, and passes the other plans on to the decision memo. */
+/** A comparison link opens its selected plan. Its first plan is the baseline, and the decision memo shows all in the link's order. */
 function readScenario(catalog: Catalog): FromLink {
   const {comparison, problems, readings} = parseComparison(location.search, catalog);
   if (!comparison.scenarios.length) return parseLink(location.search, catalog);
 
   const {scenarios, pick = 0, reason} = comparison;
-  const others = formatComparison({scenarios: scenarios.toSpliced(pick, 1), reason: ""}, catalog);
+  const others = formatComparison({scenarios: scenarios.slice(1), reason: ""}, catalog);
   const parameters = [
     reason && `d.reason=${encodeURIComponent(reason)}`,
-    others && `d.with=${encodeURIComponent(others)}`
+    others && `d.with=${encodeURIComponent(others)}`,
+    pick > 0 && `${BASELINE}=${encodeURIComponent(formatLink(scenarios[0] ?? {}, catalog).slice(1))}`
   ];
   const query = withPageParameters(formatLink(scenarios[pick] ?? {}, catalog), parameters.filter(Boolean).join("&"));
   replaceQuery(query);

@@ -11,6 +11,7 @@ import {copy, fileButton, fileName, menu, readText, save} from "../files.js";
 import {remembered, saveScenario} from "../storage.js";
 import {today} from "../today.js";
 import {formatSharedAddress} from "./address.js";
+import {addAlternative} from "./alternatives.js";
 import type {ScenarioStore} from "./store.js";
 
 /** @param load opens a scenario as the new baseline and reports what could not be read */
@@ -34,7 +35,8 @@ export function fileMenu(store: ScenarioStore, load: (opened: FromLink, message:
 
   function saveForComparison(): void {
     try {
-      store.notify(`Saved as "${saveScenario(pinned(), catalog)}". Compare it on the Decision memo page.`);
+      store.notify(`Saved as "${saveScenario(pinned(), catalog)}". It is now an option in the decision memo.`);
+      addAlternative(pinned(), catalog);
     } catch (error) {
       store.notify(`Could not save: ${messageOf(error)}.`);
     }

@@ -18,8 +18,8 @@ import {notice} from "../model/say.js";
 import {purchaseRegions} from "../plan/headline.js";
 import {hostsOf, type Plan} from "../plan/plan.js";
 import {rollUpOfRole} from "../plan/roll-up.js";
-import {type FieldKey, fieldKeys, fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
-import {optionText, shownValue} from "../scenario/link.js";
+import {fields, type ScenarioInput} from "../scenario/fields.js";
+import {optionText} from "../scenario/link.js";
 import {listed} from "../text/fill.js";
 import {formatNumber, formatPercent, formatUsd} from "../text/format.js";
 
@@ -218,50 +218,12 @@ export function formatFigure(figure: ComparedFigure, value: number): string {
   return isUsd(figure) ? formatUsd(value) : formatNumber(value);
 }
 
-/** How far a value lies from the base's, with its sign, and in per cent of it: "+12 (+4 %)"; "same" for none. */
+/** Formats a change with its sign and as a percentage of the baseline: "+12 (+4%)". Returns "" if there is no change. */
 export function deltaText(delta: number, base: number, write: (value: number) => string = formatNumber): string {
-  if (write(Math.abs(delta)) === write(0)) return "same";
+  if (write(Math.abs(delta)) === write(0)) return "";
   const sign = delta > 0 ? "+" : "−";
   const share = base > 0 ? ` (${sign}${formatPercent(Math.abs(delta) / base)})` : "";
   return `${sign}${write(Math.abs(delta))}${share}`;
-}
-
-/** Fields of machines that a cloud sells; own hardware has none of them. */
-const ofClouds: readonly FieldKey[] = ["commitment", "architecture"];
-const isVoid = (key: FieldKey, {priceBook}: Scenario) => priceBook === "onprem" && ofClouds.includes(key);
-
-export function differences(scenarios: readonly Scenario[]) {
-  const written = (key: FieldKey, scenario: Scenario) =>
-    JSON.stringify(isVoid(key, scenario) ? fields[key].default : scenario[key]);
-  return inWords(
-    fieldKeys.filter((key) => key !== "name" && new Set(scenarios.map((one) => written(key, one))).size > 1),
-    scenarios
-  );
-}
-
-/** Fields with their values in words; nothing is a dash, and what no scenario has is left out. */
-export function inWords(keys: readonly FieldKey[], scenarios: readonly Scenario[]) {
-  return keys
-    .filter((key) => !scenarios.every((scenario) => isVoid(key, scenario)))
-    .map((key) => ({
-      key,
-      label: fields[key].label,
-      values: scenarios.map((scenario) => (isVoid(key, scenario) ? "" : shownValue(key, scenario)) || "–")
-    }));
-}
-
-export interface SharedNotice extends Notice {
-  readonly of: readonly number[];
-}
-
-export function sharedNotices(plans: readonly Pick<Plan, "notices">[]): SharedNotice[] {
-  const found = new Map<string, SharedNotice>();
-  for (const [index, {notices}] of plans.entries())
-    for (const notice of notices) {
-      const key = `${notice.code}|${notice.message}`;
-      found.set(key, {...notice, of: [...(found.get(key)?.of ?? []), index]});
-    }
-  return [...found.values()].sort((a, b) => Number(a.level === "info") - Number(b.level === "info"));
 }
 
 /** Says that plans are priced by different books, or by other versions of one: a difference may be one of time. */

@@ -1,86 +1,35 @@
+/** Writes a decision memo as spreadsheet cells, with the same rows and the same currency as the page. */
+
 import type {Catalog} from "../catalog/tables.js";
-import {sharedTcoLabel} from "../compare/compare.js";
-import {lastingRow, type Memo, type MemoOption, recommendation} from "../compare/memo.js";
-import {failureScopes} from "../failure/losses.js";
-import {scopeWords} from "../failure/messages.js";
-import {moneyRows, roundDepreciation} from "../growth/money.js";
-import {describeReserveNow} from "../growth/reserve.js";
-import {managersWords, purchaseText} from "../plan/headline.js";
-import {limitUsed} from "../sizing/limits.js";
-import {BYTE_ORDER_MARK, type Cell, formatCsvLine, formatUsd} from "../text/format.js";
+import {type Memo, recommendation} from "../compare/memo.js";
+import {compareOptions} from "../compare/option-rows.js";
+import {moneyRows} from "../growth/money.js";
+import {convertAmounts, displayCurrency, formatMoney} from "../text/currency.js";
+import {BYTE_ORDER_MARK, type Cell, formatCsvLine} from "../text/format.js";
 
-interface OptionRow {
-  readonly name: string;
-  readonly of: (option: MemoOption) => string | number;
-}
+/** @param budget the P90 budget of the selected option in USD */
+export function memoCells(memo: Memo, reason: string, catalog: Catalog, budget?: number): Cell[][] {
+  const {title, date, options, selected, fleet, warnings, openIssues, assumptions, prices} = memo;
+  const {plan, money} = options[selected] ?? {};
+  const currency = displayCurrency(plan?.scenario ?? {});
+  const convert = (text: string) => convertAmounts(text, currency);
+  const tco = money && moneyRows(money, catalog, budget).at(-1);
+  const rows = compareOptions(options, currency, catalog).flatMap((section) => section.rows);
 
-export function optionRows(options: readonly MemoOption[]): OptionRow[] {
-  return [
-    {name: "Layout", of: ({plan, catalog}) => managersWords(plan, catalog)},
-    ...(options.some(({obstacle}) => obstacle)
-      ? [{name: "Feasible", of: ({obstacle}: MemoOption) => obstacle || "yes"}]
-      : []),
-    {name: "Required today", of: ({plan: {bought}, catalog}) => (bought ? purchaseText(bought, catalog) : "loading")},
-    ...reserveRows(options),
-    ...paidRows(options),
-    ...failureScopes.map((scope) => ({
-      name: `If ${scopeWords[scope]} fails`,
-      of: ({losses}: MemoOption) => losses[scope] ?? ""
-    })),
-    lastingRow(options),
-    {name: "Tightest limit", of: ({plan: {limits}}) => (limits[0] ? limitUsed(limits[0]) : "none")}
-  ];
-}
-
-/** Returns a row for the hardware to reserve now, if any option reserves more than it requires today. */
-function reserveRows(options: readonly MemoOption[]): OptionRow[] {
-  if (!options.some(({years}) => describeReserveNow(years))) return [];
-  const of = ({years}: MemoOption): string => {
-    const reserve = describeReserveNow(years);
-    return reserve ? `${reserve.hardware} (covers growth to ${reserve.until})` : "same as today";
-  };
-  return [{name: "Reserve now", of}];
-}
-
-/** Returns the headline costs in their standard order, then the depreciation in the TCO if any option has some. */
-function paidRows(options: readonly MemoOption[]): OptionRow[] {
-  const rowsOf = ({money, catalog}: MemoOption) => (money ? moneyRows(money, catalog) : []);
-  const costs = options
-    .slice(0, 1)
-    .flatMap(rowsOf)
-    .map(({id, name}, index): OptionRow => {
-      const label = id === "total" ? sharedTcoLabel(options) : name;
-      return {name: `${label}, USD`, of: (option) => rowsOf(option)[index]?.usd ?? ""};
-    });
-
-  const depreciation: OptionRow = {
-    name: "Depreciation of existing hosts in the TCO, USD",
-    of: ({money}) => (money ? roundDepreciation(money) : "")
-  };
-  return options.some(({money}) => money?.depreciation) ? [...costs, depreciation] : costs;
-}
-
-export function memoCells(
-  {title, date, options, fleet, unknowns, restsOn}: Memo,
-  reason: string,
-  catalog: Catalog,
-  budget?: number
-): Cell[][] {
-  const tco = options[0]?.money && moneyRows(options[0].money, catalog, budget).at(-1);
   return [
     [title, date],
-    ["Summary", recommendation(options, fleet, catalog)],
-    ...(tco ? [[tco.name, `${formatUsd(tco.usd)}. ${tco.notes.join(" ")}`]] : []),
+    ...warnings.map((text) => ["Warning", convert(text)]),
+    ["Summary", recommendation(options, fleet, catalog, selected)],
+    ...(tco ? [[tco.name, `${formatMoney(money.tco, currency)}. ${convert(tco.notes.join(" "))}`]] : []),
     ...(reason ? [["Rationale", reason]] : []),
     [],
     ["Option", ...options.map(({letter, name}) => `${letter.toUpperCase()}: ${name}`)],
-    ...optionRows(options).map(({name, of}) => [name, ...options.map(of)]),
-    ...(options.some(({actions}) => actions.length)
-      ? [["Action plan", ...options.map(({actions}) => actions.join(". "))]]
-      : []),
+    ...rows.map(({name, values, isMoney}) => [isMoney ? `${name}, ${currency.code}` : name, ...values]),
+    ["Action plan", ...options.map(({actions}) => convert(actions.join(". ")))],
     [],
-    ...unknowns.map((text) => ["Open issue", text]),
-    ...restsOn.map((text) => ["Assumption", text])
+    ...openIssues.map((text) => ["Open issue", convert(text)]),
+    ...prices.map((text) => ["Assumption", text]),
+    ...assumptions.flatMap((group) => group.assumptions.map(({label, value}) => ["Assumption", `${label}: ${value}`]))
   ];
 }
 

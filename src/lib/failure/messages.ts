@@ -167,6 +167,25 @@ export function survivedSentence(failure: Pick<Failure, "rows">, catalog: Catalo
 }
 
 /**
+ * Explains why the remaining management clusters cannot take over after a failure with their hardware and within their
+ * limits. Returns "" if the management clusters are N+1.
+ */
+export function describeRedundancyGap(failure: Pick<Failure, "rows">, catalog: Catalog): string {
+  const row = worstFailure(failure, "management-cluster");
+  const overLimit = ({scope, exceeds}: FailureRow) =>
+    say(catalog, "redundancy/limits", {scope: scopeWords[scope], limits: exceeds.join("; ")});
+
+  if (row.down.clusters > 0) return say(catalog, "redundancy/hosted", {down: row.down.clusters});
+  if (row.outcome === "restored")
+    return say(catalog, "redundancy/restore", {time: formatDuration(row.recoveryMinutes.likely)});
+  if (row.outcome === "beyond-limits" || limitsExceeded(row)) return overLimit(row);
+  if (row.outcome === "taken-over-with-more") return say(catalog, "redundancy/hardware", {vcpu: row.missing.vcpu});
+
+  const region = worstFailure(failure, "region");
+  return limitsExceeded(region) ? overLimit(region) : "";
+}
+
+/**
  * Returns whether the management plane tolerates a failure: "yes", "no", or only with "more" hardware. Returns undefined if
  * the hardware is sufficient but failover exceeds a limit, which is reported separately.
  */

@@ -165,6 +165,12 @@ export function adviceFor(input: ScenarioInput, catalog: Catalog) {
   };
 }
 
+/** Whether another answer to a question would change the plan's management clusters or its cost. */
+export function affectsPlan({answers}: Advice["questions"][number], catalog: Catalog): boolean {
+  const unchanged = say(catalog, "layout-advice/same");
+  return answers.some(({instead}) => instead && instead.outcome !== unchanged);
+}
+
 /** The one rule for the number of management clusters, and what it comes to. */
 function ruleWords({scenario, management, room}: Plan, catalog: Catalog): string {
   const {clusters, raised, environments = []} = management;

@@ -1,5 +1,6 @@
 import {group, least, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
+import {tcoLabel} from "../cost/cost.js";
 import {failureRow} from "../failure/failure.js";
 import {type FailureScope, lossesOf} from "../failure/losses.js";
 import {type FailureRow, worstLoss} from "../failure/messages.js";
@@ -9,10 +10,11 @@ import {layoutWords} from "../layout/compare.js";
 import {faultOf, type LayoutOption, layoutsOf} from "../layout/layouts.js";
 import {say} from "../model/say.js";
 import {inNumbers} from "../model/value.js";
-import {isOnExistingHosts, managersWords} from "../plan/headline.js";
+import {isOnExistingHosts} from "../plan/headline.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {formatPercent} from "../text/format.js";
+import {type Currency, displayCurrency, formatMoney} from "../text/currency.js";
+import {formatList, formatPercent} from "../text/format.js";
 
 export type LayoutsAhead = ReturnType<typeof layoutsAhead>;
 export type LayoutColumn = ReturnType<typeof columnOf>;
@@ -31,7 +33,15 @@ export function layoutsAhead(input: ScenarioInput, catalog: Catalog, today: stri
   });
   const works = all.filter(({fault}) => !fault);
   const columns = [...all.filter(({isCurrent}) => isCurrent), ...works.filter(({isCurrent}) => !isCurrent)];
-  const fillings = {clusters, date: dateText(date), isWrong: columns.length > works.length, isChoice: works.length > 1};
+  const otherSizing = otherSizingColumn(input, catalog, today);
+  const months = own.months.length - 1;
+  const fillings = {
+    clusters,
+    date: dateText(date),
+    names: formatList(columns.flatMap(({name, fault}) => (fault ? [] : name))),
+    isSeveral: works.length > 1,
+    unviable: otherSizing.fault && otherSizing.name
+  };
   const faults = Array.from(
     group(all, ({fault}) => fault),
     ([fault, alike]) => fault && say(catalog, "layouts/fault", {names: alike.map(({name}) => `“${name}”`), fault})
@@ -39,13 +49,15 @@ export function layoutsAhead(input: ScenarioInput, catalog: Catalog, today: stri
   return {
     columns,
     /** The design of the other sizing method: the guide's, or the calculated one if the plan follows the guide. */
-    otherSizing: otherSizingColumn(input, catalog, today),
+    otherSizing,
     clusters: own.growth.scenario.clusters,
-    months: own.months.length - 1,
+    months,
     date: fillings.date,
     caption: say(catalog, `layouts/${works.length ? "work" : "none"}`, fillings),
     faults: faults.filter(Boolean).join(" "),
-    sentence: works.length ? comparedSentence(columns, fillings.date, catalog) : say(catalog, "layouts/none", fillings)
+    sentence: works.length
+      ? comparedSentence(columns, months, displayCurrency(input), catalog)
+      : say(catalog, "layouts/none", fillings)
   };
 }
 
@@ -91,7 +103,6 @@ function columnOf(
   return {
     ...{id, isCurrent, hypothetical, name},
     what: say(catalog, "layouts/what", {what, hypothetical, more, date: then && dateText(then.fleet.date)}),
-    managers: managersWords(plan, catalog),
     regions: plan.management.regions.map(({managementClusters}) => managementClusters),
     changes,
     fault: faultOf(plan) || (then ? faultOf(then.plan) : ""),
@@ -131,16 +142,21 @@ function buyWords(ahead: GrowthAhead, plan: Plan, catalog: Catalog): string {
 }
 
 /** What would cost less than the present layout, or else lose less with a region. */
-function comparedSentence([own, ...others]: readonly LayoutColumn[], date: string, catalog: Catalog): string {
+function comparedSentence(
+  [own, ...others]: readonly LayoutColumn[],
+  months: number,
+  currency: Currency,
+  catalog: Catalog
+): string {
   if (!own) return "";
   const real = others.filter(({hypothetical}) => !hypothetical);
   const cheaper = real.filter(({usd = 0}) => own.fault || usd < (own.usd ?? 0));
   const safer = real.filter(({regionShare}) => regionShare < own.regionShare);
   const other = least(cheaper.length ? cheaper : safer, ({usd}) => usd);
-  const fillings = {usd: Math.round(own.usd ?? 0), date};
+  const fillings = {label: tcoLabel(months), tco: formatMoney(own.usd ?? 0, currency)};
   const first = say(catalog, `layouts/${cheaper.length ? "own" : "cheapest"}`, fillings);
   if (!other) return first;
   const share = other.regionShare !== own.regionShare && formatPercent(other.regionShare);
-  const instead = {managers: other.managers, usd: Math.round(other.usd ?? 0), share};
+  const instead = {name: other.name, tco: formatMoney(other.usd ?? 0, currency), share};
   return `${first} ${say(catalog, "layouts/other", {...instead, own: formatPercent(own.regionShare)})}`;
 }

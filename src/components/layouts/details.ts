@@ -1,0 +1,149 @@
+/** The folded tables of the Layouts page: cost differences, upgrade order, cross-region latency and the figures of every layout. */
+
+import {groups} from "d3-array";
+import type {FailureScope} from "../../lib/failure/losses.js";
+import {mostDown, worstLoss} from "../../lib/failure/messages.js";
+import {costDifferences, layoutWords, roundCostColumn} from "../../lib/layout/compare.js";
+import {type LayoutOption, layoutsOf} from "../../lib/layout/layouts.js";
+import {once} from "../../lib/model/once.js";
+import {hardwareOf} from "../../lib/plan/plan.js";
+import type {LayoutsAhead} from "../../lib/risk/layouts-ahead.js";
+import {upgradeOrder} from "../../lib/rollout/upgrade-order.js";
+import {limitUsed} from "../../lib/sizing/limits.js";
+import {formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {listed} from "../../lib/text/fill.js";
+import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
+import {deferred, el} from "../dom.js";
+import type {Background, LivePlan} from "../live-plan.js";
+import {isCurrent} from "../scenario.js";
+import {number, planned, table} from "../table.js";
+
+const plansByLayout = once(layoutsOf);
+
+/** Lists the parts of the amortized monthly cost that differ between the viable layouts, the current layout first. */
+export function costDifferenceTable({input, catalog, currency, value}: Background<LayoutsAhead>): HTMLElement {
+  const all = plansByLayout(input, catalog);
+  const options = value.columns.flatMap((column) => all.filter(({id}) => id === column.id));
+  const parts = costDifferences(options, catalog);
+  const write = (amount: number) => formatAmount(amount, currency);
+
+  const columns = options.map(({id, plan}, index) => {
+    const totalUsd = plan.cost?.month.plan ?? 0;
+    const cells = parts.map((part) => part.cells[index] ?? {usd: 0, path: ""});
+    const amounts = roundCostColumn(
+      cells.map(({usd}) => usd),
+      totalUsd,
+      currency
+    );
+    return {
+      name: layoutWords(plan, catalog).name,
+      cells: cells.map(({path}, row) =>
+        path ? number(amounts[row], path, write) : amounts[row] ? plainNumber(write(amounts[row])) : "–"
+      ),
+      total: number(totalUsd, `layouts.${id}.cost.month.plan`, (usd) => formatMoney(usd, currency))
+    };
+  });
+
+  const rows = parts.map(({name}, row) => ({
+    Item: name,
+    ...Object.fromEntries(columns.map((column) => [column.name, column.cells[row]]))
+  }));
+  const total = {Item: "Total", ...Object.fromEntries(columns.map((column) => [column.name, column.total]))};
+  const caption =
+    "Amortized monthly cost for today's fleet. Unlike the monthly costs above, it includes hardware and prepayments.";
+  return deferred(table(caption, rows, {few: 30, total}), isCurrent(input));
+}
+
+/** Marks an amount that has no explanation as a number, so that its column stays right-aligned in any currency. */
+function plainNumber(text: string): HTMLElement {
+  return el("span", "number", text);
+}
+
+export function upgradeTable({plan, catalog}: LivePlan): HTMLElement {
+  const stages = upgradeOrder(plan, catalog);
+  if (stages.length < 2)
+    return deferred(
+      el(
+        "p",
+        "",
+        "Controller upgrades reach all clusters at once. To stage them, change the upgrade answer under Requirements."
+      )
+    );
+
+  const rows = stages.map(({who, managementClusters, from, days}) => ({
+    Stage: upperFirst(who),
+    "Management clusters": listed(managementClusters),
+    "Start day": from,
+    "Duration (days)": days
+  }));
+  const caption =
+    "Each stage runs the new version before the next stage starts. Durations are Headroom's recommendation.";
+  return deferred(table(caption, rows));
+}
+
+const rttOrigins = {set: "Your input", estimated: "Estimated from distance", unknown: "Default"} as const;
+
+export function latencyTable({input, catalog}: LivePlan): HTMLElement {
+  const links = plansByLayout(input, catalog).flatMap(({id, plan, fleetRtt}) =>
+    fleetRtt.map((link, index) => ({
+      ...link,
+      layout: layoutWords(plan, catalog).name,
+      path: `layouts.${id}.fleetRtt.${index}.rtt.ms.likely`
+    }))
+  );
+  if (!links.length)
+    return deferred(
+      el(
+        "p",
+        "",
+        "No layout for this fleet uses cross-region management. Enter your regions in Settings to estimate round-trip times."
+      )
+    );
+
+  const rows = groups(links, ({from, to}) => `${from} and ${to}`).flatMap(([regions, alike]) =>
+    alike.slice(0, 1).map(({rtt, tooLong, path}) => ({
+      Regions: regions,
+      Layouts: formatList([...new Set(alike.map(({layout}) => layout))]),
+      "RTT (ms)": number(rtt.ms.likely, path),
+      Source: rttOrigins[rtt.origin],
+      "Within limit": tooLong ? "No, above the tested range" : "Yes"
+    }))
+  );
+  return deferred(table("Round-trip time (RTT) for cross-region management", rows, {few: 6}));
+}
+
+/** Explains why etcd is not stretched across the fleet's regions. */
+export function stretchedEtcdNote({input, catalog}: LivePlan): HTMLElement {
+  const current = plansByLayout(input, catalog).find((option) => option.isCurrent);
+  return deferred(el("span", "", current?.stretched));
+}
+
+export function allLayoutsTable({input, catalog}: LivePlan): HTMLElement {
+  const rows = plansByLayout(input, catalog).map((option) => {
+    const {id, plan} = option;
+    const hardware = hardwareOf(plan);
+    const [closest] = plan.limits;
+    return {
+      Layout: layoutWords(plan, catalog).name,
+      "Management clusters": number(plan.management.clusters, `layouts.${id}.management.clusters`),
+      vCPU: planned(hardware.vcpu, `layouts.${id}.${hardware.paths.vcpu}`),
+      "Blast radius: management cluster": blastRadius(option, "management-cluster"),
+      "Blast radius: region": blastRadius(option, "region"),
+      "Clusters down if a management cluster fails": clustersDown(option, "management-cluster"),
+      "Clusters down if a region fails": clustersDown(option, "region"),
+      "Closest limit": closest && limitUsed(closest)
+    };
+  });
+  return deferred(table("Today's fleet in every layout, including layouts that are ruled out", rows));
+}
+
+function blastRadius({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
+  const loss = worstLoss(losses, scope);
+  return number(loss.clusterShare, `layouts.${id}.failure.rows.${losses.indexOf(loss)}.clusterShare`, formatPercent);
+}
+
+function clustersDown({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
+  const down = mostDown(losses, scope);
+  const index = losses.findIndex((loss) => loss.scope === scope && loss.down.clusters === down);
+  return number(down, `layouts.${id}.failure.rows.${index}.down.clusters`);
+}

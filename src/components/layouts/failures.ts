@@ -1,0 +1,47 @@
+/** The failure analysis: the impact of a zone, management cluster or region failure, and what recovery requires. */
+
+import {failureOf} from "../../lib/failure/failure.js";
+import {describeRedundancyGap, type FailureRow, survivedSentence} from "../../lib/failure/messages.js";
+import {groupEqualFailures} from "../../lib/layout/compare.js";
+import {convertAmounts} from "../../lib/text/currency.js";
+import {formatDuration} from "../../lib/text/format.js";
+import {deferred, el} from "../dom.js";
+import type {LivePlan} from "../live-plan.js";
+import {number, table} from "../table.js";
+
+export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElement {
+  const failure = failureOf(plan, catalog);
+  const gap = describeRedundancyGap(failure, catalog);
+
+  const rows = groupEqualFailures(failure.rows).map(({name, first: row, index}) => {
+    const figure = (value: number, path: string, write?: (value: number) => string) =>
+      number(value || null, `failure.rows.${index}.${path}`, write);
+    const sideEffects = row.stops.slice(1).join(" ");
+    const limits = row.exceeds.map((words) => el("small", "warning", `Over a limit after failover: ${words}.`));
+    return {
+      Failure: failureName(row, name),
+      "Clusters down": figure(row.down.clusters, "down.clusters"),
+      "Clusters unmanaged": figure(row.unmanaged.clusters, "unmanaged.clusters"),
+      RTO: figure(row.recoveryMinutes.likely, "recoveryMinutes.likely", formatDuration),
+      "vCPU shortfall": figure(row.missing.vcpu, "missing.vcpu"),
+      Recovery: el("span", "", convertAmounts(row.takes, currency), limits, sideEffects && el("small", "", sideEffects))
+    };
+  });
+
+  return deferred(
+    el(
+      "div",
+      "failure-analysis",
+      gap ? el("p", "finding", gap) : el("p", "", survivedSentence(failure, catalog)),
+      table("Impact and recovery by failure", rows, {hideCaption: true}),
+      el("p", "footnote", "RTO is the estimated time from a failure until all running clusters are managed again."),
+      el("details", "", el("summary", "", "Recovery assumptions"), el("p", "footnote", failure.note))
+    )
+  );
+}
+
+/** @param names the failed management cluster, or a list of regions whose failures have the same impact */
+function failureName({scope, region}: FailureRow, names: string): string {
+  if (scope === "site") return `One zone in ${region}`;
+  return scope === "region" ? `Region ${names.replace(" and ", " or ")}` : `Management cluster ${names}`;
+}

@@ -1,0 +1,124 @@
+/** The questions that lead to a layout. Those whose answers would not change the plan are folded away. */
+
+import {failureOf} from "../../lib/failure/failure.js";
+import {worstFailure} from "../../lib/failure/messages.js";
+import {type Advice, adviceFor, affectsPlan} from "../../lib/layout/advice.js";
+import {say} from "../../lib/model/say.js";
+import type {Plan} from "../../lib/plan/plan.js";
+import {type Currency, convertAmounts} from "../../lib/text/currency.js";
+import {listed} from "../../lib/text/fill.js";
+import {formatDuration} from "../../lib/text/format.js";
+import {unbroken} from "../../lib/text/unbroken.js";
+import {button, deferred, el} from "../dom.js";
+import type {LivePlan} from "../live-plan.js";
+import {changeButton, editField} from "../scenario.js";
+import {number, table} from "../table.js";
+
+type Question = Advice["questions"][number];
+
+export function requirementQuestions(live: LivePlan): HTMLElement {
+  const {input, plan, catalog, currency} = live;
+  // Without a display currency the advice states each amount once, in USD, which is converted below.
+  const advice = adviceFor({...input, currency: {}}, catalog);
+  const convert = (text: string) => convertAmounts(text, currency);
+  const list = (questions: readonly Question[]) =>
+    el(
+      "ol",
+      "questions",
+      questions.map((question) => questionItem(question, live))
+    );
+
+  const decisive = advice.questions.filter((question) => affectsPlan(question, catalog));
+  const others = advice.questions.filter((question) => !decisive.includes(question));
+  const apply =
+    advice.changes && changeButton("Use this layout", advice.changes, "The layout now follows your requirements.");
+  const sites = advice.sites.map(({name, pull, reach}) => ({
+    Aspect: name,
+    "Pull-based GitOps (no management cluster)": pull,
+    "Central management clusters": convert(reach)
+  }));
+
+  const root = el(
+    "div",
+    "",
+    el("p", {role: "status"}, el("b", "", convert(advice.sentence)), " ", apply ?? ""),
+    decisive.length
+      ? list(decisive)
+      : el("p", "", "No other answer changes the management clusters or the cost of today's fleet."),
+    others.length > 0 &&
+      fold("unchanged-questions", `Questions that do not change this plan (${others.length})`, list(others)),
+    fold(
+      "rule",
+      "How the number of management clusters is set",
+      el("p", "", convert(`${advice.rule} ${advice.fleetController}`))
+    ),
+    el(
+      "p",
+      "row",
+      button("Define environments", () => editField("environments")),
+      connectionButton(plan)
+    ),
+    table("Options for sites with unreliable WAN links", sites, {id: "sites"}),
+    environmentTable(plan)
+  );
+  keepFocusOnQuestion(root);
+  return deferred(root);
+}
+
+function questionItem({id, question, reason, answers}: Question, live: LivePlan): HTMLElement {
+  const explanation = id === "outage" ? `${reason} ${describePlannedRto(live)}` : reason;
+  return el(
+    "li",
+    {id: `question-${id}`, tabindex: "-1"},
+    el("div", "", el("h3", "", question), el("p", "", explanation)),
+    el(
+      "ul",
+      "",
+      answers.map((answer) => answerItem(answer, live.currency))
+    )
+  );
+}
+
+function answerItem({answer, instead}: Question["answers"][number], currency: Currency): HTMLElement {
+  if (!instead) return el("li", "", el("b", {"aria-current": "true"}, answer), el("small", "", "Selected"));
+  const outcome = unbroken(convertAmounts(instead.outcome, currency));
+  return el("li", "", changeButton(answer, instead.changes, `Selected: ${answer}.`), el("small", "", outcome));
+}
+
+/** The RTO question is about one management cluster for the whole fleet. This relates its figure to the RTO in the tables. */
+function describePlannedRto({plan, catalog}: LivePlan): string {
+  const {clusters} = plan.management;
+  if (clusters === 1) return "";
+  const {recoveryMinutes} = worstFailure(failureOf(plan, catalog), "management-cluster");
+  return say(catalog, "layout-reason/outage/planned", {time: formatDuration(recoveryMinutes.likely), clusters});
+}
+
+/** Creates a folded part that stays open if the part that it replaces was open. */
+function fold(id: string, summary: string, content: HTMLElement): HTMLElement {
+  const details = el("details", {id}, el("summary", "", summary), content);
+  details.open = document.querySelector<HTMLDetailsElement>(`#${id}`)?.open ?? false;
+  return details;
+}
+
+/** A selected answer is no longer a button, so the focus moves to its question once the new list is on the page. */
+function keepFocusOnQuestion(root: HTMLElement): void {
+  const id = document.activeElement?.closest(".questions > li")?.id;
+  if (id) requestAnimationFrame(() => root.querySelector<HTMLElement>(`#${id}`)?.focus({preventScroll: true}));
+}
+
+function connectionButton({scenario}: Plan): HTMLElement {
+  return scenario.connection === "steady"
+    ? changeButton("My sites have unreliable WAN links", {connection: "unsteady"}, "WAN links set to unreliable.")
+    : changeButton("My sites have reliable WAN links", {connection: undefined}, "WAN links set to reliable.");
+}
+
+function environmentTable({management: {environments = []}}: Plan): HTMLElement {
+  const rows = environments.map(({name, workloadClusters, machines, ids, regions}, index) => ({
+    Environment: name,
+    "Workload clusters": number(workloadClusters, `management.environments.${index}.workloadClusters`),
+    Machines: number(machines, `management.environments.${index}.machines`),
+    Regions: listed(regions.flatMap((region) => (region.workloadClusters ? region.name : []))),
+    "Managed by": listed(ids)
+  }));
+  return table("Environments with dedicated management clusters", rows, {id: "environments"});
+}

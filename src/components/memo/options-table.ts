@@ -1,0 +1,107 @@
+/** The tables that compare the options of the decision memo, with signed deltas from the baseline. */
+
+import {explainWithBom} from "../../lib/bom/explain.js";
+import {deltaText} from "../../lib/compare/compare.js";
+import {compareOptions, compareTiers, failureRows, type OptionRow} from "../../lib/compare/option-rows.js";
+import {type Currency, formatAmount} from "../../lib/text/currency.js";
+import {formatNumber} from "../../lib/text/format.js";
+import {button, type Child, deferred, el} from "../dom.js";
+import {show} from "../explain.js";
+import {isCurrent} from "../scenario.js";
+import {number, scrolling} from "../table.js";
+import {type MemoState, selectOption} from "./follow-memo.js";
+
+/** Compares the options. With one option there is nothing to compare, so the section only states its failure impact. */
+export function optionsSection(state: MemoState): HTMLElement {
+  const {memo, forecast} = state;
+  const content =
+    memo.options.length > 1
+      ? [el("h2", "", "Options"), optionsTable(state)]
+      : [el("h2", "", "Failure impact"), failureList(state)];
+  return deferred(el("div", "", content), isCurrent(forecast.input));
+}
+
+function failureList({memo}: MemoState): HTMLElement {
+  const entries = failureRows(memo.options).map(({name, values}) =>
+    el("div", "", el("dt", "", name), el("dd", "", String(values[0])))
+  );
+  return el("dl", "failure-impact", entries);
+}
+
+function optionsTable(state: MemoState): HTMLElement {
+  const {options, selected} = state.memo;
+  const {currency, catalog} = state.forecast;
+  for (const option of options) show(option.plan, option.catalog, option.letter, explainWithBom);
+
+  const selection = (index: number, letter: string) =>
+    index === selected
+      ? el("span", "tag", "Selected")
+      : Object.assign(
+          button("Select", () => selectOption(state, index)),
+          {ariaLabel: `Select option ${letter.toUpperCase()}`}
+        );
+  const bodies = compareOptions(options, currency, catalog).map(({name, rows}) =>
+    el(
+      "tbody",
+      "",
+      el("tr", "section", el("th", {scope: "rowgroup", colspan: String(options.length + 1)}, name)),
+      rows.map((row) => optionRow(row, state))
+    )
+  );
+  return comparisonTable("Options", state, bodies, selection);
+}
+
+/** Shows which BOM tiers cause the differences in cost. */
+export function tierComparison(state: MemoState): HTMLElement {
+  const {memo, forecast} = state;
+  if (memo.options.length === 1) return el("p", "", "There is only one option. Change a setting above to compare it.");
+
+  const rows = compareTiers(memo.options, forecast.currency).map((row) => optionRow(row, state));
+  const table = comparisonTable("Amortized monthly cost by tier", state, el("tbody", "", rows));
+  return deferred(table, isCurrent(forecast.input));
+}
+
+function comparisonTable(
+  label: string,
+  {memo}: MemoState,
+  bodies: Child,
+  selection?: (index: number, letter: string) => Child
+): HTMLElement {
+  const headings = memo.options.map(({letter, name}, index) =>
+    el(
+      "th",
+      {scope: "col", class: index === memo.selected && "chosen"},
+      el("b", "", `${letter.toUpperCase()}: ${name}`),
+      index === 0 && " (baseline)",
+      " ",
+      selection?.(index, letter)
+    )
+  );
+  const head = el("thead", "", el("tr", "", el("th", {scope: "col"}, "Option"), headings));
+  const attributes = {class: "table option-table", role: "region", "aria-label": label};
+  return scrolling(el("div", attributes, el("table", {style: `--options: ${memo.options.length}`}, head, bodies)));
+}
+
+function optionRow(row: OptionRow, {memo, forecast}: MemoState): HTMLElement {
+  const cells = memo.options.map(({letter}, index) =>
+    el(
+      "td",
+      {class: index === memo.selected && "chosen", "data-plan": letter},
+      cellContent(row, index, forecast.currency)
+    )
+  );
+  return el("tr", "", el("th", {scope: "row"}, row.name), cells);
+}
+
+function cellContent({values, isMoney, path}: OptionRow, index: number, currency: Currency): Child {
+  const value = values[index];
+  if (typeof value !== "number") return value;
+
+  const write = isMoney ? (amount: number) => formatAmount(amount, currency) : formatNumber;
+  const baseline = Number(values[0]);
+  const change = deltaText(value - baseline, baseline, write);
+  return [
+    path && value ? number(value, path, write) : write(value),
+    change && [" ", el("span", {class: "delta", title: "Change from the baseline"}, change)]
+  ];
+}

@@ -1,0 +1,122 @@
+/** The controls that choose which scenarios the decision memo compares with the baseline. */
+
+import type {Catalog} from "../../lib/catalog/tables.js";
+import {MOST_COMPARED} from "../../lib/compare/comparison.js";
+import {withStartPinned} from "../../lib/growth/fleet.js";
+import {describeChanges} from "../../lib/scenario/describe-changes.js";
+import type {ScenarioInput} from "../../lib/scenario/fields.js";
+import type {SavedScenario} from "../../lib/scenario/file.js";
+import {formatLink, parseStoredLink, type Reading} from "../../lib/scenario/link.js";
+import {formatCount} from "../../lib/text/format.js";
+import {button, type Child, el} from "../dom.js";
+import {readAlternatives, setAlternatives} from "../scenario/alternatives.js";
+import {remember, remembered, savedScenarios, saveScenarios} from "../storage.js";
+import {today} from "../today.js";
+import {comparesLayouts, type MemoState, setComparesLayouts} from "./follow-memo.js";
+
+/** A scenario that can be compared. */
+interface Entry {
+  readonly name: string;
+  readonly input: ScenarioInput;
+  /** The other ways to read a scenario from an old version. */
+  readonly readings: readonly Reading[];
+  /** `undefined` for a scenario that only the link has. */
+  readonly saved?: SavedScenario;
+}
+
+/** An earlier version kept one baseline in the browser under this key. */
+const OLD_BASELINE_KEY = "today";
+
+export function optionPicker({memo, inputs, omitted, canCompareLayouts}: MemoState, catalog: Catalog): HTMLElement {
+  const compared = readAlternatives(catalog).comparison.scenarios;
+  const linkOf = (input: ScenarioInput) => formatLink(input, catalog);
+  const pinned = (input: ScenarioInput) => withStartPinned(input, catalog, today());
+  const without = (input: ScenarioInput) => compared.filter((other) => linkOf(other) !== linkOf(input));
+
+  const entryRow = ({name, input, readings, saved}: Entry): HTMLElement => {
+    const others = without(input);
+    const isCompared = others.length < compared.length;
+    const toggle = (isOn: boolean) => setAlternatives(isOn ? [...compared, input] : others, catalog);
+    const changes = describeChanges(pinned(inputs[0] ?? {}), pinned(input), catalog).join("; ");
+
+    const remove = () => {
+      if (saved) replaceSaved(saved, undefined);
+      toggle(false);
+    };
+    const offers = readings.map(({input: meant, note, take}) => {
+      const accept = () => {
+        if (saved) replaceSaved(saved, linkOf(meant));
+        setAlternatives([...others, meant], catalog);
+      };
+      return el("small", "", `${note}. `, button(take, accept));
+    });
+
+    return el(
+      "li",
+      "",
+      checkbox(name, isCompared, toggle),
+      el("small", "", changes || "Same as the baseline"),
+      saved && Object.assign(button("Delete", remove, "text-link"), {ariaLabel: `Delete ${name}`}),
+      isCompared && offers
+    );
+  };
+
+  const rows = [
+    ...listEntries(catalog).map(entryRow),
+    ...(canCompareLayouts
+      ? [el("li", "", checkbox("Compare with other layouts", comparesLayouts(), setComparesLayouts))]
+      : [])
+  ];
+  const overflow = `The memo compares up to ${MOST_COMPARED} options, and leaves out ${formatCount(omitted, "older scenarios")}.`;
+  return el(
+    "div",
+    "option-picker",
+    rows.length > 0 && el("ul", {"aria-label": "Scenarios to compare"}, rows),
+    omitted > 0 && el("p", "message", overflow),
+    el(
+      "p",
+      "footnote",
+      "To add an option, change a setting above. To keep it, select File → Save for comparison.",
+      memo.options.length > 1 && " The selected option applies to all pages."
+    )
+  );
+}
+
+function checkbox(name: string, isChecked: boolean, onChange: (isChecked: boolean) => void): Child {
+  const box = Object.assign(el("input", {type: "checkbox", "aria-label": name}), {checked: isChecked});
+  box.addEventListener("change", () => onChange(box.checked));
+  return el("label", "", box, " ", name);
+}
+
+/** Returns the scenarios that this browser has saved, followed by those that only the link has. */
+function listEntries(catalog: Catalog): Entry[] {
+  const oldBaseline = remembered(OLD_BASELINE_KEY);
+  const stored = [
+    ...(oldBaseline ? [{name: "Earlier baseline", query: oldBaseline}] : []),
+    ...savedScenarios().scenarios
+  ];
+  const saved = stored.map((scenario): Entry => {
+    const {input, readings = []} = parseStoredLink(scenario.query, catalog);
+    return {name: scenario.name, input, readings, saved: scenario};
+  });
+
+  const savedLinks = new Set(saved.map(({input}) => formatLink(input, catalog)));
+  const {comparison, readings} = readAlternatives(catalog);
+  const linked = comparison.scenarios.flatMap((input, index): Entry[] => {
+    if (savedLinks.has(formatLink(input, catalog))) return [];
+    return [{name: input.name || `Alternative ${index + 1}`, input, readings: readings[index] ?? []}];
+  });
+  return [...saved, ...linked];
+}
+
+/** Gives a saved scenario another query, or deletes it if `query` is `undefined`. */
+function replaceSaved(old: SavedScenario, query: string | undefined): void {
+  if (old.query === remembered(OLD_BASELINE_KEY)) remember(OLD_BASELINE_KEY, query);
+
+  const saved = savedScenarios();
+  const scenarios = saved.scenarios.flatMap((scenario) => {
+    if (scenario.query !== old.query) return scenario;
+    return query === undefined ? [] : {...scenario, query};
+  });
+  saveScenarios({...saved, scenarios});
+}

@@ -1,0 +1,74 @@
+/** The sections of the decision memo that describe the selected option: diagram, BOM, action plan, open issues and assumptions. */
+
+import {buildArchitecture} from "../../lib/bom/architecture.js";
+import {architectureSvg} from "../../lib/export/architecture-svg.js";
+import {whenWords} from "../../lib/growth/outlook.js";
+import {serversWords} from "../../lib/plan/headline.js";
+import {convertAmounts} from "../../lib/text/currency.js";
+import {toSentenceCase} from "../../lib/text/sentence-case.js";
+import {assumptionList} from "../assumptions.js";
+import {bomTable} from "../bom-table.js";
+import {type Child, deferred, el} from "../dom.js";
+import {bomOf, type LivePlan} from "../live-plan.js";
+import {isCurrent} from "../scenario.js";
+import {scrolling} from "../table.js";
+import type {MemoState} from "./follow-memo.js";
+
+export function memoDiagram(live: LivePlan): HTMLElement {
+  const architecture = buildArchitecture(live.plan, bomOf(live, live.currency, undefined));
+  const markup = architectureSvg(architecture, live.plan, {hasTitle: false});
+  const svg = new DOMParser().parseFromString(markup, "image/svg+xml").documentElement;
+  return scrolling(el("div", {class: "memo-diagram", role: "region", "aria-label": "Architecture diagram"}, svg));
+}
+
+/** The BOM has no deltas here, because the options table has them. */
+export function memoBom(live: LivePlan, state?: MemoState): HTMLElement {
+  const {bought, cost} = live.plan;
+  const servers = bought && cost && serversWords(bought, cost, live.catalog);
+  return el(
+    "div",
+    "",
+    bomTable({live, baseline: live, forecast: state?.forecast}, "tier"),
+    el(
+      "p",
+      "footnote",
+      servers && [el("b", "", servers), " "],
+      "IOPS and latency are the strictest per-disk targets in each row.",
+      cost?.priceBook === "onprem" && " Server cost is allocated to the tiers by vCPU, memory and disk."
+    )
+  );
+}
+
+/** Lists every action with its date. */
+export function memoActions(state: MemoState): HTMLElement {
+  const {currency, value} = state.forecast;
+  const items = value.actions.map((action) => {
+    const reason = toSentenceCase(action.why).replace(/\.?$/, ".");
+    return el(
+      "li",
+      "",
+      el("b", "", `${whenWords(action, state.memo.date)}: `),
+      `${convertAmounts(action.what, currency)}. `,
+      el("small", "", convertAmounts(reason, currency))
+    );
+  });
+  return whenCurrent(
+    state,
+    items.length ? el("ol", "", items) : el("p", "", "No action is due within the planning horizon.")
+  );
+}
+
+export function memoIssues(state: MemoState): HTMLElement {
+  const items = state.memo.openIssues.map((text) => el("li", "", convertAmounts(text, state.forecast.currency)));
+  return whenCurrent(state, el("ul", "", items));
+}
+
+/** Prices and costs that the user entered stay in USD, as they were entered. */
+export function memoAssumptions(state: MemoState): HTMLElement {
+  const {assumptions, prices, dataVersion} = state.memo;
+  return whenCurrent(state, assumptionList(assumptions, [...prices, `Data version: ${dataVersion}.`]));
+}
+
+function whenCurrent({forecast}: MemoState, content: Child): HTMLElement {
+  return deferred(el("div", "", content), isCurrent(forecast.input));
+}

@@ -1,0 +1,107 @@
+/** The top of the decision memo: its title, its summary, the key figures and the rationale. */
+
+import {sumLines} from "../../lib/bom/groups.js";
+import {MOST_REASON} from "../../lib/compare/comparison.js";
+import {recommendation} from "../../lib/compare/memo.js";
+import {tcoLabel} from "../../lib/cost/cost.js";
+import {dateText, dayText} from "../../lib/growth/dates.js";
+import {say} from "../../lib/model/say.js";
+import {convertAmounts, formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCount, formatNumber} from "../../lib/text/format.js";
+import {bomsOf, mayAddPurchase} from "../bom-table.js";
+import {type Child, deferred, el} from "../dom.js";
+import {kept} from "../kept.js";
+import type {Background, LivePlan} from "../live-plan.js";
+import {isCurrent} from "../scenario.js";
+import {number} from "../table.js";
+import {today} from "../today.js";
+import type {MemoState} from "./follow-memo.js";
+
+export function documentTitle({plan, catalog}: LivePlan): HTMLElement {
+  const title = say(catalog, "memo-title", {name: plan.scenario.name});
+  return el(
+    "p",
+    "document-title",
+    el("b", "", title),
+    el("span", "", `Cluster API management plane · ${dayText(today())}`)
+  );
+}
+
+/** States the warnings first, then the selected option and how the others compare. */
+export function memoSummary({memo, selected, forecast}: MemoState): HTMLElement {
+  const {catalog, currency, input} = forecast;
+  const warnings = memo.warnings.map((text) => el("p", "finding", convertAmounts(text, currency)));
+  const summary = recommendation(memo.options, memo.fleet, catalog, memo.selected);
+  return deferred(el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary)), isCurrent(input));
+}
+
+/** Shows the two hardware figures and the standard costs. Those that one plan provides are live. */
+export function memoFigures(live: LivePlan, state?: MemoState, budget?: Background<number | undefined>): HTMLElement {
+  const {currency, input, plan} = live;
+  const forecast = state?.forecast;
+  const {money, reserve, addedPurchase} = forecast?.value ?? {};
+  const isForecastCurrent = forecast?.input === input;
+  const total = sumLines(bomsOf({live, baseline: live, forecast}).bom.lines);
+  const write = (amount: number) => formatAmount(amount, currency);
+  const convert = (usd: number | undefined) => (usd === undefined ? "…" : formatMoney(usd, currency));
+
+  const required = figure(
+    "Required today",
+    [number(total.vcpu, "bought.totals.vcpu.plan"), " vCPU"],
+    `${formatCount(total.vms, "VMs")}, ${formatNumber(total.memoryGiB)} GiB RAM`
+  );
+  const [reserved, ...reservedDetails] = reserve?.hardware.split(", ") ?? [];
+  const reserveNow = reserve
+    ? figure("Reserve now", reserved, [...reservedDetails, `covers growth to ${reserve.until}`].join(", "))
+    : figure("Reserve now", forecast ? "No extra" : "…", "Same as required today");
+
+  const upfront = figure(
+    "Upfront (CapEx)",
+    addedPurchase || !total.upfront ? write(total.upfront) : number(total.upfront, "cost.upfront.plan", write),
+    total.upfront ? "Paid before the start" : "No purchase or prepayment"
+  );
+  const monthlyNote = plan.scenario.priceBook === "onprem" ? "Power, rack space and support" : "Cloud charges";
+  return el(
+    "dl",
+    "key-figures",
+    required,
+    deferred(reserveNow, isForecastCurrent),
+    mayAddPurchase(live) ? deferred(upfront, isForecastCurrent) : upfront,
+    figure("Monthly (OpEx)", number(total.monthly, "cost.eachMonth.plan", write), monthlyNote),
+    figure("Amortized monthly", number(total.amortized, "cost.month.plan", write), "Includes hardware and prepayments"),
+    deferred(
+      figure(
+        money ? tcoLabel(money.months) : "TCO",
+        convert(money?.tco),
+        money && `Includes growth to ${dateText(money.until)}`
+      ),
+      isForecastCurrent
+    ),
+    deferred(figure("P90 budget", convert(budget?.value), "Covers 90% of simulations"), budget?.input === input)
+  );
+}
+
+function figure(name: string, value: Child, note: Child): HTMLElement {
+  return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), el("small", "", note)));
+}
+
+/** A text box for the rationale, which is kept in the address. On paper it is a paragraph, or nothing if it is empty. */
+export function rationaleBox(): HTMLElement & {readonly value: string} {
+  const attributes = {
+    id: "rationale",
+    rows: "2",
+    maxlength: String(MOST_REASON),
+    placeholder: "Why did you select this option?"
+  };
+  const box = kept("d.reason", el("textarea", attributes));
+  const printed = el("p", "print-only");
+  const update = () => printed.replaceChildren(...(box.value ? [el("b", "", "Rationale: "), box.value] : []));
+  box.addEventListener("input", update);
+  update();
+
+  const note =
+    "The rationale is included in the shared link, the printout and the downloads, but not in a saved scenario file.";
+  const form = el("div", "screen-only", el("label", {for: box.id}, "Rationale"), box, el("p", "footnote", note));
+  const root = el("div", "rationale", form, printed);
+  return Object.defineProperty(root, "value", {get: () => box.value}) as typeof root & {readonly value: string};
+}

@@ -1,0 +1,132 @@
+/** Lists the inputs and assumptions of a scenario for a printout, including the defaults that the user never changed. */
+
+import type {Catalog} from "../catalog/tables.js";
+import {dateText} from "../growth/dates.js";
+import {type Growth, growthAt, growthFrom} from "../growth/fleet.js";
+import {type FieldKey, fieldKeys, fields, groups, type Scenario} from "../scenario/fields.js";
+import {isOfMode} from "../scenario/growth-fields.js";
+import {optionText, shownValue} from "../scenario/link.js";
+import {changedFields} from "../scenario/scenario.js";
+import {platformIdOf} from "../sizing/platform.js";
+import {formatCount, formatNumber, formatPercent, formatShort, upperFirst} from "../text/format.js";
+
+export interface Assumption {
+  readonly label: string;
+  readonly value: string;
+  /** Whether the value is Headroom's default and not the user's. */
+  readonly isDefault: boolean;
+}
+
+export interface AssumptionGroup {
+  readonly name: string;
+  readonly assumptions: readonly Assumption[];
+}
+
+/** The entries for growth and for the forecast replace these settings and those of the growth models. */
+const growthKeys: readonly FieldKey[] = ["to", "growthPercent", "by", "mode", "start", "horizon"];
+
+const isOnPremises = ({priceBook}: Scenario) => priceBook === "onprem";
+const isInCloud = (scenario: Scenario) => !isOnPremises(scenario);
+const hasThanos = ({centraliseMetrics}: Scenario) => centraliseMetrics;
+const hasOneProfile = ({classes}: Scenario) => classes.length === 0;
+const hasGitOps = (scenario: Scenario) => platformIdOf(scenario) !== "cluster-api";
+
+/** Settings that affect only some plans. Where such a setting has no effect, its default is not listed. */
+const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
+  remoteManagement: ({regions}) => regions.length > 1,
+  controlPlaneMachines: hasOneProfile,
+  machineDeployments: hasOneProfile,
+  hostedControlPlanes: ({controlPlaneMachines, classes}) =>
+    (classes.length ? classes : [{controlPlaneMachines}]).some((profile) => profile.controlPlaneMachines === 0),
+  applicationsPerCluster: hasGitOps,
+  objectsPerApplication: hasGitOps,
+  metricsFilter: hasThanos,
+  hosts: isOnPremises,
+  purchaseMonths: isOnPremises,
+  leadMonths: isOnPremises,
+  leadDays: isOnPremises,
+  startsOnDelivery: (scenario) => isOnPremises(scenario) && scenario.hosts === "new",
+  commitment: isInCloud,
+  architecture: isInCloud,
+  discountPercent: isInCloud,
+  managedControlPlane: isInCloud,
+  managedMetrics: (scenario) => isInCloud(scenario) && hasThanos(scenario),
+  controlPlaneTier: ({managedControlPlane}) => managedControlPlane,
+  extendedSupport: ({managedControlPlane}) => managedControlPlane
+};
+
+/** Returns every setting that has a value and affects the plan, by group. Settings that are unset or on Auto are left out. */
+export function listAssumptions(scenario: Scenario, catalog: Catalog, today: string): AssumptionGroup[] {
+  const changed = changedFields(scenario, catalog);
+
+  const isListed = (key: FieldKey): boolean => {
+    if (growthKeys.includes(key) || isOfMode(key)) return false;
+    if (key in changed || key === "platform") return true;
+    const hasValue = scenario[key] !== "auto" && scenario[key] !== "none" && shownValue(key, scenario) !== "";
+    return hasValue && (conditions[key]?.(scenario) ?? true);
+  };
+  const toAssumption = (key: FieldKey): Assumption => ({
+    label: fields[key].label,
+    value: formatSetting(key, scenario),
+    isDefault: !(key in changed)
+  });
+
+  return groups.flatMap((name) => {
+    const settings = fieldKeys.filter((key) => fields[key].group === name && isListed(key)).map(toAssumption);
+    const growth = name === "Growth" ? growthAssumptions(growthFrom(scenario, today)) : [];
+    const assumptions = [...growth, ...settings];
+    return assumptions.length ? {name, assumptions} : [];
+  });
+}
+
+/** Formats the value of a setting for a reader, with regions as a list and the platform that Auto selects. */
+export function formatSetting(key: FieldKey, scenario: Scenario): string {
+  if (key === "platform") return optionText(fields.platform, platformIdOf(scenario));
+  if (key === "regions") return formatRegions(scenario);
+  if (key === "currency")
+    return Object.entries(scenario.currency).map(([code, rate]) => `1 USD = ${rate} ${code}`)[0] ?? "None";
+
+  const text = shownValue(key, scenario) || "none";
+  return /^(yes|no|none|auto|newest)$/.test(text) ? upperFirst(text) : text.replace(/,(?=[a-z])/gi, ", ");
+}
+
+function formatRegions({regions}: Scenario): string {
+  const isEven = new Set(regions.map(({share}) => formatPercent(share))).size === 1;
+  const names = regions.map(({name, share, priceRegion}) => {
+    const details = [!isEven && formatPercent(share), priceRegion !== name && priceRegion].filter(Boolean);
+    return details.length ? `${name} (${details.join(", ")})` : name;
+  });
+  return names.join(", ");
+}
+
+function growthAssumptions(growth: Growth): Assumption[] {
+  const {scenario, settings, start, isAssumed} = growth;
+  const end = growthAt(settings.horizon, growth);
+  return [
+    {label: "Growth", value: describeGrowthModel(growth), isDefault: isAssumed},
+    {label: fields.start.label, value: dateText(start), isDefault: scenario.start === "auto"},
+    {
+      label: fields.horizon.label,
+      value: formatCount(settings.horizon, "months"),
+      isDefault: settings.horizon === fields.horizon.default
+    },
+    {
+      label: `Fleet in ${dateText(end.date)}`,
+      value: `${formatCount(end.clusters, "clusters")}, ${formatCount(end.machines, "machines")}`,
+      isDefault: true
+    }
+  ];
+}
+
+function describeGrowthModel({scenario, settings}: Growth): string {
+  if (scenario.to !== "none") return `Linear, to ${formatCount(scenario.to, "clusters")}`;
+  if (settings.mode === "milestones") return shownValue("milestones", scenario) || "None";
+
+  const isCompound = settings.mode === "compound";
+  const clusters = isCompound
+    ? `${formatShort(settings.clustersPercent)}%`
+    : `${formatNumber(settings.clustersNumber)} clusters`;
+  const machines = isCompound ? settings.machinesPercent : settings.machinesNumber;
+  const machineGrowth = machines === "auto" ? "" : ` (machines: ${formatNumber(machines)}${isCompound ? "%" : ""})`;
+  return `${clusters} per ${settings.per}${machineGrowth}`;
+}

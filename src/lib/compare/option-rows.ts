@@ -1,0 +1,173 @@
+/** Defines the rows that compare the options of a decision memo. The page and the exported memo share them. */
+
+import {type Bom, buildBom} from "../bom/bom.js";
+import {diskPath} from "../bom/explain.js";
+import {type BomTotals, groupBom, sumLines} from "../bom/groups.js";
+import type {Catalog} from "../catalog/tables.js";
+import {failureScopes} from "../failure/losses.js";
+import {scopeWords} from "../failure/messages.js";
+import {dateText} from "../growth/dates.js";
+import {findAddedPurchase, roundDepreciation} from "../growth/money.js";
+import {describeReserveNow} from "../growth/reserve.js";
+import {layoutWords} from "../layout/compare.js";
+import {hostsOf} from "../plan/plan.js";
+import {fields} from "../scenario/fields.js";
+import type {Currency} from "../text/currency.js";
+import {formatPercent, upperFirst} from "../text/format.js";
+import {formatSetting} from "./assumptions.js";
+import {sharedTcoLabel} from "./compare.js";
+import type {MemoOption} from "./memo.js";
+import {findDifferingSettings} from "./options.js";
+
+export interface OptionRow {
+  readonly name: string;
+  /** One value per option, the baseline first. */
+  readonly values: readonly (number | string)[];
+  /** Whether the values are whole amounts in the display currency. */
+  readonly isMoney?: boolean;
+  /** The path that explains the value in each option's plan. */
+  readonly path?: string | undefined;
+}
+
+export interface OptionSection {
+  readonly name: string;
+  readonly rows: readonly OptionRow[];
+}
+
+export function compareOptions(options: readonly MemoOption[], currency: Currency, catalog: Catalog): OptionSection[] {
+  const totals = options.map((option) => sumLines(bomOfOption(option, currency).lines));
+  const sections = [
+    {name: "Inputs that differ", rows: settingRows(options, catalog)},
+    {name: "Required today", rows: hardwareRows(options, totals)},
+    {name: "Cost", rows: costRows(options, totals, currency)},
+    {name: "Growth and limits", rows: capacityRows(options)},
+    {name: "Failures", rows: failureRows(options)}
+  ];
+  return sections.filter(({rows}) => rows.length > 0);
+}
+
+/** Returns the amortized monthly cost of each BOM tier that any option has. */
+export function compareTiers(options: readonly MemoOption[], currency: Currency): OptionRow[] {
+  const tiers = options.map((option) => groupBom(bomOfOption(option, currency), "tier"));
+  const names = new Set(tiers.flat().flatMap(({name, amortized}) => (amortized ? name : [])));
+  return Array.from(names, (name) => ({
+    name,
+    values: tiers.map((own) => own.find((tier) => tier.name === name)?.amortized ?? 0),
+    isMoney: true
+  }));
+}
+
+function bomOfOption({plan, money}: MemoOption, currency: Currency): Bom {
+  return buildBom(plan, {currency, addedPurchase: findAddedPurchase(plan, money)});
+}
+
+const hasValue = ({values}: OptionRow) => values.some(Boolean);
+
+/** The layout and the management cluster count have rows of their own, which show what Auto results in. */
+function settingRows(options: readonly MemoOption[], catalog: Catalog): OptionRow[] {
+  const plans = options.map(({plan}) => plan);
+  const keys = findDifferingSettings(plans, catalog).filter((key) => key !== "layout" && key !== "managementClusters");
+  return keys.map((key) => ({
+    name: fields[key].label,
+    values: plans.map(({scenario}) =>
+      key === "clusters" || key === "machines" ? scenario[key] : formatSetting(key, scenario)
+    )
+  }));
+}
+
+function hardwareRows(options: readonly MemoOption[], totals: readonly BomTotals[]): OptionRow[] {
+  const total = (name: string, key: keyof BomTotals, path: string): OptionRow => ({
+    name,
+    values: totals.map((own) => own[key]),
+    path
+  });
+  const rows: OptionRow[] = [
+    {name: "Layout", values: options.map(({plan, catalog}) => layoutWords(plan, catalog).name)},
+    {
+      name: "Management clusters",
+      values: options.map(({plan}) => plan.management.clusters),
+      path: "management.clusters"
+    },
+    {name: "New servers", values: options.map(({plan}) => hostsOf(plan.bought)?.plan ?? 0)},
+    total("VMs", "vms", "bought.totals.instances.plan"),
+    total("vCPU", "vcpu", "bought.totals.vcpu.plan"),
+    total("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan"),
+    total("Disk (GiB)", "diskGiB", diskPath("")),
+    total("Object storage (TB)", "objectTB", "totals.objectTB.plan")
+  ];
+  return rows.filter(hasValue);
+}
+
+/** Returns the standard costs in their standard order, followed by the figures that explain the TCO. */
+function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], {rate}: Currency): OptionRow[] {
+  const row = (name: string, values: readonly number[], path?: string): OptionRow => ({
+    name,
+    values,
+    isMoney: true,
+    path
+  });
+  const convert = (usd = 0) => Math.round(usd * rate);
+  const monthly = totals.map((own) => own.monthly);
+  const lastMonth = options.map(({money}) => convert(money?.lastMonth));
+  const depreciation = options.map(({money}) => convert(money && roundDepreciation(money)));
+  const hasAddedPurchase = options.some(({plan, money}) => findAddedPurchase(plan, money));
+  const [end, ...otherEnds] = new Set(options.map(({money}) => money?.until));
+  const lastMonthName = end && !otherEnds.length ? `Monthly by ${dateText(end)}` : "Monthly at the end of the horizon";
+
+  return [
+    row(
+      "Upfront (CapEx)",
+      totals.map(({upfront}) => upfront),
+      hasAddedPurchase ? undefined : "cost.upfront.plan"
+    ),
+    row("Monthly (OpEx)", monthly, "cost.eachMonth.plan"),
+    row(
+      "Amortized monthly",
+      totals.map(({amortized}) => amortized),
+      "cost.month.plan"
+    ),
+    row(
+      sharedTcoLabel(options),
+      options.map(({money}) => convert(money?.tco))
+    ),
+    ...(depreciation.some(Boolean) ? [row("Depreciation in the TCO", depreciation)] : []),
+    ...(lastMonth.join() !== monthly.join() ? [row(lastMonthName, lastMonth)] : [])
+  ];
+}
+
+function capacityRows(options: readonly MemoOption[]): OptionRow[] {
+  const reserves = options.map(({years}) => describeReserveNow(years));
+  const reserveRow = {
+    name: "Reserve now",
+    values: reserves.map((reserve) =>
+      reserve ? `${reserve.hardware} (covers growth to ${reserve.until})` : "Same as today"
+    )
+  };
+  const closestLimits = options.map(({plan: {limits, binding}}) => {
+    const limit = limits.find(({id}) => id === binding);
+    return limit ? `${limit.label}, ${formatPercent(limit.utilisation)}` : "None";
+  });
+  return [
+    ...(reserves.some(Boolean) ? [reserveRow] : []),
+    outgrownRow(options),
+    {name: "Closest limit", values: closestLimits}
+  ];
+}
+
+/** Returns the fleet size at which each option is outgrown, under the name of what happens then. */
+export function outgrownRow(options: readonly MemoOption[]): OptionRow {
+  const [name = "", ...others] = new Set(options.map(({next}) => next));
+  return {name: others.length ? "Next management cluster" : name, values: options.map(({lasts}) => upperFirst(lasts))};
+}
+
+export function failureRows(options: readonly MemoOption[]): OptionRow[] {
+  const feasibility = {name: "Feasible", values: options.map(({obstacle}) => obstacle || "Yes")};
+  return [
+    ...(options.length > 1 && options.some(({obstacle}) => obstacle) ? [feasibility] : []),
+    {name: "N+1 management clusters", values: options.map(({redundancyGap}) => (redundancyGap ? "No" : "Yes"))},
+    ...failureScopes.map((scope) => ({
+      name: `If ${scopeWords[scope]} fails`,
+      values: options.map(({losses}) => upperFirst(losses[scope] ?? ""))
+    }))
+  ];
+}

@@ -1,0 +1,110 @@
+/** Decides which scenarios a decision memo compares, in which order and under which names. */
+
+import {group} from "d3-array";
+import type {Catalog} from "../catalog/tables.js";
+import {withStartPinned} from "../growth/fleet.js";
+import {layoutWords} from "../layout/compare.js";
+import type {Plan} from "../plan/plan.js";
+import {findChangedSettings} from "../scenario/describe-changes.js";
+import {type FieldKey, fieldKeys, fields, fieldsOf, type ScenarioInput} from "../scenario/fields.js";
+import {formatLink} from "../scenario/link.js";
+import {formatCount, upperFirst} from "../text/format.js";
+import {formatSetting} from "./assumptions.js";
+import {MOST_COMPARED} from "./comparison.js";
+
+export interface Candidates {
+  readonly baseline: ScenarioInput;
+  /** The scenarios that were saved for comparison or came with the link, the oldest first. */
+  readonly alternatives: readonly ScenarioInput[];
+  /** The scenario in the input bar. */
+  readonly current: ScenarioInput;
+}
+
+export interface ArrangedOptions {
+  readonly inputs: readonly ScenarioInput[];
+  /** The index of the current scenario. */
+  readonly selected: number;
+  /** The number of alternatives that did not fit. */
+  readonly omitted: number;
+}
+
+/** Returns a text that is the same for two scenarios exactly if they have the same plan and forecast. */
+export function scenarioKey(input: ScenarioInput, catalog: Catalog, today: string): string {
+  return formatLink(withStartPinned(input, catalog, today), catalog);
+}
+
+/**
+ * Orders the options as they came about: the baseline, the alternatives, then the current what-if. A scenario appears once,
+ * at its first position, so saving or selecting an option does not move it. The oldest alternatives give way if there are too many.
+ */
+export function arrangeOptions(
+  {baseline, alternatives, current}: Candidates,
+  catalog: Catalog,
+  today: string
+): ArrangedOptions {
+  const keyOf = (input: ScenarioInput) => scenarioKey(input, catalog, today);
+  const all = [baseline, ...alternatives.map((input) => withGrowthOf(current, input)), current];
+  const distinct = Array.from(group(all, keyOf), ([key, [first = {}]]) => (key === keyOf(current) ? current : first));
+
+  const removable = distinct.slice(1).filter((input) => input !== current);
+  const omitted = removable.slice(0, Math.max(0, distinct.length - MOST_COMPARED));
+  const inputs = distinct.filter((input) => !omitted.includes(input));
+  return {inputs, selected: inputs.indexOf(current), omitted: omitted.length};
+}
+
+/** A saved scenario names its start month and is complete. Alternatives in older links do not, and share the page's growth settings. */
+function withGrowthOf(current: ScenarioInput, alternative: ScenarioInput): ScenarioInput {
+  if (alternative.start) return alternative;
+  const growth = fieldsOf("Growth").flatMap((key) => (key in current ? [[key, current[key]]] : []));
+  return {...Object.fromEntries(growth), ...alternative};
+}
+
+/** Returns the settings in which any plan differs from the first. The start date counts only if the plans that set it disagree. */
+export function findDifferingSettings(plans: readonly Plan[], catalog: Catalog): FieldKey[] {
+  const [baseline = {}, ...others] = plans.map(({scenario}) => scenario);
+  const changed = new Set(others.flatMap((scenario) => findChangedSettings(baseline, scenario, catalog)));
+
+  const starts = new Set(plans.map(({scenario}) => scenario.start).filter((start) => start !== "auto"));
+  if (starts.size < 2 && changed.size > 1) changed.delete("start");
+  return fieldKeys.filter((key) => key !== "name" && changed.has(key));
+}
+
+/** The settings that tell options apart best come first. */
+const namingOrder: readonly FieldKey[] = ["clusters", "regions", "provider", "basis", "layout", "platform"];
+
+/**
+ * Names each plan by the fewest settings that tell it from the others: "350 clusters, 2 regions" and "600 clusters, 3 regions".
+ * A name that the user gave to only one plan is used as it is.
+ */
+export function nameOptions(plans: readonly Plan[], catalog: Catalog): string[] {
+  const differing = findDifferingSettings(plans, catalog);
+  const keys = new Set([...namingOrder.filter((key) => differing.includes(key)), ...differing]);
+  const ownNames = plans.map(({scenario}) => scenario.name);
+  const hasUniqueName = (name: string) => name !== "" && ownNames.indexOf(name) === ownNames.lastIndexOf(name);
+
+  let names = plans.map(() => "");
+  for (const key of keys) {
+    const phrases = describeSetting(key, plans, catalog);
+    const longer = names.map((name, index) => [name, phrases[index]].filter(Boolean).join(", "));
+    if (new Set(longer).size > new Set(names).size) names = longer;
+  }
+
+  return plans.map(({scenario: {name, clusters}}, index) => {
+    if (hasUniqueName(name)) return name;
+    return upperFirst([name, names[index] || formatCount(clusters, "clusters")].filter(Boolean).join(", "));
+  });
+}
+
+/** Returns a short phrase for each plan's value of a setting. */
+function describeSetting(key: FieldKey, plans: readonly Plan[], catalog: Catalog): string[] {
+  const regionCounts = new Set(plans.map(({scenario}) => scenario.regions.length));
+  return plans.map((plan) => {
+    const {scenario} = plan;
+    if (key === "clusters" || key === "machines") return formatCount(scenario[key], key);
+    if (key === "regions" && regionCounts.size > 1) return formatCount(scenario.regions.length, "regions");
+    if (key === "layout") return `${layoutWords(plan, catalog).name} layout`;
+    if (key === "basis" && scenario.basis !== "larger") return `${formatSetting(key, scenario)} sizing`;
+    if (key === "provider" || key === "platform") return formatSetting(key, scenario);
+    return `${fields[key].label}: ${formatSetting(key, scenario)}`;
+  });
+}
