@@ -26,7 +26,7 @@ const movedSections: Readonly<Record<string, string>> = {
   "cost#uncertainty": "cost#chances cost#detail cost#limits cost#parameters cost#results cost#turning",
   "growth#cost": "cost#growth growth#payments",
   "growth#fleet": "growth#growth",
-  "layouts#layouts": "layouts#diagram layouts#scatter layouts#step",
+  "layouts#layouts": "layouts#diagram layouts#failures layouts#scatter layouts#step",
   "limits#quotas": "configuration#providers",
   "measurements#beside": "bill#beside cost#bases",
   "measurements#figures":

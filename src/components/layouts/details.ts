@@ -71,7 +71,7 @@ export function upgradeTable({plan, catalog}: LivePlan): HTMLElement {
     );
 
   const rows = stages.map(({who, managementClusters, from, days}) => ({
-    Stage: upperFirst(who),
+    Stage: plan.scenario.regions.some(({name}) => name === who) ? `Region ${who}` : upperFirst(who),
     "Management clusters": listed(managementClusters),
     "Start day": from,
     "Duration (days)": days

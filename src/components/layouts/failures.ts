@@ -34,7 +34,12 @@ export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElemen
       "failure-analysis",
       gap ? el("p", "finding", gap) : el("p", "", survivedSentence(failure, catalog)),
       table("Impact and recovery by failure", rows, {hideCaption: true}),
-      el("p", "footnote", "RTO is the estimated time from a failure until all running clusters are managed again."),
+      el(
+        "p",
+        "footnote",
+        "RTO is the estimated time from a failure until all running clusters are managed again. ",
+        "The shortfall is the capacity that is lost beyond N+1, or that failover requires."
+      ),
       el("details", "", el("summary", "", "Recovery assumptions"), el("p", "footnote", failure.note))
     )
   );

@@ -87,7 +87,7 @@ export function formatSetting(key: FieldKey, scenario: Scenario): string {
     return Object.entries(scenario.currency).map(([code, rate]) => `1 USD = ${rate} ${code}`)[0] ?? "None";
 
   const text = shownValue(key, scenario) || "none";
-  return /^(yes|no|none|auto|newest)$/.test(text) ? upperFirst(text) : text.replace(/,(?=[a-z])/gi, ", ");
+  return /^(yes|no|none|auto|newest|on-premises)$/.test(text) ? upperFirst(text) : text.replace(/,(?=[a-z])/gi, ", ");
 }
 
 function formatRegions({regions}: Scenario): string {

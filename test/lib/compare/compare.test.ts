@@ -91,11 +91,13 @@ test("a comparison says what is paid at the start, wherever it is read", async (
   // gateways at 0.048 = 105.1 with three addresses at 0.005 = 11, and 144 GB between zones at 0.01 = 1.4 for etcd;
   // two Prometheus scrape 613,000 series of 10 bytes every 30 s, two thirds across zones: 667 GiB at 0.01 twice = 13.3
   expect(answer(compared, catalog)).toMatch(
-    /^committed costs least, with .* spread .* committed has 5 nodes and costs 9,992 USD at the start and 189 USD a month\./
+    /^committed has the lowest amortized monthly cost\..* committed has 5 VMs and costs \$9,992 upfront plus \$189\/month\./
   );
-  expect(compareText(compared)).toMatch(/total +Paid at the start, USD +0 +9,992 +\+9,992 +58,800 /);
+  expect(compareText(compared)).toMatch(
+    /total +Upfront \(CapEx\) for today's fleet +\$0 +\$9,992 +\+\$9,992 +\$58,800 /
+  );
   expect(changeMarkdown(compared, catalog)).toContain(
-    "| Paid at the start, USD | 0 | 9,992 (+9,992) | 58,800 (+58,800) |"
+    "| Upfront (CapEx) for today's fleet | $0 | $9,992 (+$9,992) | $58,800 (+$58,800) |"
   );
   const records = compareRecords(compared, catalog).filter(({figure}) => figure === "usdAtStart");
   expect(records.map((record) => record.plan)).toEqual(paid);
@@ -103,7 +105,7 @@ test("a comparison says what is paid at the start, wherever it is read", async (
 
 test("a comparison tells hosts, which are bought, from the virtual machines that they carry", async () => {
   const text = compareText(await paidInThreeWays());
-  expect(text).toMatch(/total +Hosts bought +4 +\+4$/m);
-  expect(text).toMatch(/total +Virtual machines +5 +5 +5$/m);
+  expect(text).toMatch(/total +New servers +4 +\+4$/m);
+  expect(text).toMatch(/total +VMs +5 +5 +5$/m);
   expect(text).not.toMatch(/machines bought/i);
 });

@@ -56,12 +56,12 @@ test("parseComparison(query) names what is broken, and keeps the rest", () => {
   });
   expect(problems).toMatchInlineSnapshot(`
     [
-      "a appears twice; the first one is used",
-      "scenario b: clusters must be a whole number from 1 to 50000, got "many"; the default is used",
-      "scenario c: "colour" is not a field of a scenario and was ignored",
-      "scenario h: at most 5 scenarios can be compared; it was left out",
+      "a appears twice; using the first value",
+      "scenario b: clusters must be a whole number from 1 to 50000, got "many". Using the default instead",
+      "scenario c: "colour" is not a valid setting for a scenario and was ignored",
+      "scenario h was ignored: at most 5 scenarios can be compared",
       ""clusters" is not part of a comparison and was ignored",
-      "pick must be one of a, b, c, f, g, got "z"; none is picked",
+      "pick must be one of a, b, c, f, g, got "z"; no scenario is selected",
     ]
   `);
 });

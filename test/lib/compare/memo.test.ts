@@ -1,9 +1,9 @@
 import {sum} from "d3";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {layoutsToDecide} from "../../../src/lib/compare/compare.js";
-import {scenarioNames} from "../../../src/lib/compare/comparison.js";
-import {lastingRow, memo, recommendation} from "../../../src/lib/compare/memo.js";
-import {addMonths, dateText, firstOfNextMonth} from "../../../src/lib/growth/dates.js";
+import {letters} from "../../../src/lib/compare/comparison.js";
+import {memo, recommendation} from "../../../src/lib/compare/memo.js";
+import {outgrownRow} from "../../../src/lib/compare/option-rows.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatUsd} from "../../../src/lib/text/format.js";
@@ -22,35 +22,77 @@ const optionOf = (letter: string, input: ScenarioInput, by = priced) => ({
   catalog: by
 });
 
-test("scenarioNames(plans) tells the same fleet apart by how it is paid for", () => {
-  const fleet = {clusters: 300, priceBook: "aws"} as const;
-  const paid = (["on-demand", "3yr"] as const).map((commitment) => plan({...fleet, commitment}, cloud));
-  expect(scenarioNames(paid)).toEqual([
-    "300 clusters (one management cluster, AWS on demand)",
-    "300 clusters (one management cluster, AWS committed for 3 years)"
-  ]);
-});
+const inCloud = {...one, priceBook: "aws"} as const;
+const several = {...three, ...inCloud, name: ""};
+const memoOf = (inputs: readonly ScenarioInput[], selected = 0) => {
+  const options = inputs.map((input, index) => optionOf(letters[index] ?? "", input, input.priceBook ? cloud : priced));
+  return memo(options, priced, today, selected);
+};
+const summaryOf = (inputs: readonly ScenarioInput[], selected = 0) => {
+  const {options, fleet} = memoOf(inputs, selected);
+  return recommendation(options, fleet, priced, selected);
+};
 
-test("recommendation(options) names the picked one with its cost, and what more or less money buys", () => {
-  const inCloud = {...one, priceBook: "aws"} as const;
-  const several = {...three, ...inCloud, name: ""};
-  const {options, fleet} = memo([optionOf("a", inCloud, cloud), optionOf("b", several, cloud)], priced, today);
-  const [a = 0, b = 0] = options.map(({plan: {cost}}) => cost?.month.plan);
-  expect(b).toBeGreaterThan(a);
-  // on demand nothing is paid at once, and all that is paid is the plans of the months
-  const [inA = 0, inB = 0] = options.map(({years}) =>
+describe("recommendation", () => {
+  // On demand nothing is prepaid, so the TCO is the sum of the monthly costs.
+  const [cheaper = 0, costlier = 0] = memoOf([inCloud, several]).options.map(({years}) =>
     Math.round(sum(years.months.slice(0, -1), ({plan}) => plan.cost?.month.plan))
   );
-  const until = `until ${dateText(addMonths(firstOfNextMonth(today.toISOString()), 36))}`;
-  expect(recommendation(options, fleet, priced)).toBe(
-    `We recommend A: One, one management cluster, for ${formatUsd(a)} a month. It costs least ${until}. It has the fewest virtual machines to run. This is for ${fleet}. Fleet management survives the loss of a zone, but not of a management cluster or a region. B costs ${formatUsd(inB - inA)} more ${until}, and also survives the loss of a management cluster.`
-  );
-  expect(recommendation(options.toReversed(), fleet, priced)).toBe(
-    `We recommend B: 3 management clusters in 1 region, for ${formatUsd(b)} a month. This is for ${fleet}. ${options[1]?.survives} A costs ${formatUsd(inB - inA)} less ${until}, but does not survive the loss of a management cluster.`
-  );
-  const smaller = memo([optionOf("a", inCloud, cloud), optionOf("b", {clusters: 10}, cloud)], priced, today);
-  expect(recommendation(smaller.options, fleet, priced), "another fleet").not.toContain("less");
-  expect(recommendation([], fleet, priced)).toBe("There is nothing to decide yet.");
+
+  test("states the selected option's TCO and what a costlier option adds", () => {
+    const summary = summaryOf([inCloud, several]);
+    expect(summary).toContain(
+      `Option A is selected: One, one management cluster, with a 3-year TCO of ${formatUsd(cheaper)}.`
+    );
+    expect(summary).toContain("It has the lowest 3-year TCO. It has the fewest VMs.");
+    expect(summary).toContain(
+      `${formatUsd(costlier - cheaper)} higher, and it also tolerates the failure of a management cluster`
+    );
+  });
+
+  test("calls a costlier choice selected, not recommended", () => {
+    const summary = summaryOf([inCloud, several], 1);
+    expect(summary).toMatch(/^Option B is selected/);
+    expect(summary).toContain(`${formatUsd(costlier - cheaper)} lower, but it does not tolerate`);
+    expect(summary).not.toMatch(/recommend|lowest/i);
+  });
+
+  test("does not present a smaller fleet as a saving", () => {
+    expect(summaryOf([inCloud, {...inCloud, clusters: 10}])).not.toMatch(/lower|lowest/);
+  });
+
+  test("has no option letter if there is one option", () => {
+    expect(summaryOf([inCloud])).toMatch(/^Selected design: /);
+  });
+
+  test("uses the display currency", () => {
+    expect(summaryOf([{...inCloud, currency: {EUR: 2}}, several])).toMatch(/^[^$]*€[^$]*$/);
+  });
+
+  test("says so if there are no options", () => {
+    expect(recommendation([], "", priced)).toBe("There are no options to compare yet.");
+  });
+});
+
+describe("memo", () => {
+  test("opens with the selected option's failure to be N+1", () => {
+    const {warnings} = memoOf([{clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher"}]);
+    expect(warnings[0]).toMatch(/^Not N\+1: /);
+  });
+
+  test("lists the default growth among the assumptions", () => {
+    const assumptions = memoOf([{clusters: 1_000}]).assumptions.flatMap((group) => group.assumptions);
+    expect(assumptions).toContainEqual({label: "Growth", value: "20% per year", isDefault: true});
+    // 1,000 × 1.2³ = 1,728 clusters of 20 machines.
+    expect(assumptions.map(({value}) => value)).toContain("1,728 clusters, 34,560 machines");
+  });
+
+  test("lists every setting that the user changed, and no cloud defaults on premises", () => {
+    const {assumptions} = memoOf([{clusters: 100, objectRetentionDays: 396, etcdNodes: "own"}]);
+    const all = assumptions.flatMap((group) => group.assumptions);
+    expect(all.flatMap(({value, isDefault}) => (isDefault ? [] : value))).toEqual(["100", "Dedicated", "396 days"]);
+    expect(all.map(({label}) => label)).not.toContain("Commitment");
+  });
 });
 
 test("layoutsToDecide(input) has the plan as it is, and at most two layouts that are better in something", () => {
@@ -62,28 +104,20 @@ test("layoutsToDecide(input) has the plan as it is, and at most two layouts that
   expect(layoutsFor({clusters: 300, regions, provider: "aws"})).toEqual(["single", "multi", "regional"]); // Europe is dearer
   expect(layoutsFor({clusters: 300, regions, layout: "hierarchical"})).toEqual(["hierarchical", "regional", "single"]); // regional has no global layer
   expect(layoutsFor({clusters: 1_800, machines: 45_000, regions})).not.toContain("single"); // which is over its limits
-  expect(layoutsToDecide({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual([
-    "Q3",
-    "Q3, several in one region"
-  ]);
+  expect(layoutsToDecide({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual(["Q3", "Q3, Centralized"]);
 });
 
-test("lastingRow(options) promises a next management cluster only where one comes", () => {
+test("outgrownRow(options) promises a next management cluster only where one comes", () => {
   const rowOf = (...inputs: ScenarioInput[]) => {
-    const {options} = memo(
-      inputs.map((input) => optionOf("a", input)),
-      priced,
-      today
-    );
-    const {name, of} = lastingRow(options);
-    return [name, ...options.map(of)];
+    const {name, values} = outgrownRow(memoOf(inputs).options);
+    return [name, ...values];
   };
   // 20 machines a cluster: the 10,001st machine of a Prism Central comes with cluster 501
-  expect(rowOf({clusters: 300})).toEqual(["Next management cluster", "at 501 clusters"]);
-  expect(rowOf({clusters: 300, layout: "single"})).toEqual(["Outgrown", "at 501 clusters"]);
+  expect(rowOf({clusters: 300})).toEqual(["Next management cluster", "At 501 clusters"]);
+  expect(rowOf({clusters: 300, layout: "single"})).toEqual(["Capacity exceeded", "At 501 clusters"]);
   expect(rowOf({clusters: 300}, {clusters: 300, layout: "single"})).toEqual([
     "Next management cluster",
-    "at 501 clusters",
-    "at 501 clusters"
+    "At 501 clusters",
+    "At 501 clusters"
   ]);
 });

@@ -1,7 +1,12 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {explainWithFailure, failureOf} from "../../../src/lib/failure/failure.js";
-import {shortFailure, survivedSentence, worstFailure} from "../../../src/lib/failure/messages.js";
+import {
+  describeRedundancyGap,
+  shortFailure,
+  survivedSentence,
+  worstFailure
+} from "../../../src/lib/failure/messages.js";
 import type {BillLine} from "../../../src/lib/model/bill.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {rollout} from "../../../src/lib/rollout/rollout.js";
@@ -58,8 +63,8 @@ test("failureOf(plan) buys what is missing where the others stand, and says so w
   expect([manager?.id, east?.id, west?.id]).toEqual(["mc1", "us-east", "eu-west"]);
   expect(manager?.missing).toEqual(east?.missing); // mc1 stands in us-east: either way the one in eu-west takes over
   expect(west?.missing.vcpu).toBe(east?.missing.vcpu);
-  expect(east?.message).toMatch(/ USD a month more in eu-west-1\.$/);
-  expect(west?.message).toMatch(/ USD a month more in us-east-1\.$/);
+  expect(east?.message).toMatch(/more hardware in eu-west-1: /);
+  expect(west?.message).toMatch(/more hardware in us-east-1: /);
   const usd = (region: string) =>
     aws.prices?.instances.find(({id}) => id === `aws/${region}/m6a.4xlarge/on-demand`)?.usd ?? Number.NaN;
   expect((east?.missing.month ?? 0) / (west?.missing.month ?? 0)).toBeCloseTo(usd("eu-west-1") / usd("us-east-1"), 2);
@@ -89,7 +94,7 @@ test("failureOf(plan) of one management cluster needs the whole of it elsewhere,
   const lost = rows.find(({scope}) => scope === "management-cluster");
   expect(lost?.recoveryMinutes.likely).toBeGreaterThan(40);
   expect(lost?.message).toMatchInlineSnapshot(
-    `"If mc1 in region-1 fails, 300 workload clusters keep running, but cannot be changed for 1.6 h. No management cluster is left to take over: build a new one and restore it from a backup."`
+    `"If management cluster mc1 in region-1 fails, 300 workload clusters keep running, unmanaged (RTO: 1.6 h). No management cluster is available for failover. Build a new one and restore it from a backup."`
   );
 });
 
@@ -129,7 +134,7 @@ test("failureOf(plan) takes hosted control planes down with the management clust
   const lost = rows.find(({scope}) => scope === "management-cluster");
   expect([lost?.survived, lost?.rebuildHours]).toEqual([false, 0]);
   expect(lost?.recoveryMinutes.likely).toBeGreaterThan(0);
-  expect(lost?.message).toContain("100 workload clusters go down. The control planes it hosts are lost with it");
+  expect(lost?.message).toContain("100 workload clusters go down. Hosted control planes go down");
   const classes = [
     {name: "hosted", clusters: 60, controlPlaneMachines: 0, workers: 2, machineDeployments: 1},
     {name: "own", clusters: 40, controlPlaneMachines: 3, workers: 9, machineDeployments: 1}
@@ -148,7 +153,7 @@ test("failureOf(plan) makes machines anew at the pace of the rollout, each manag
   const {substituted, terms} = explainWithFailure(planned, catalog, "failure.worst.region.rebuildHours");
   expect([substituted, terms?.[2]?.label, terms?.[2]?.substituted]).toEqual([
     "14000 × 60 / (20 × 3,600)",
-    "Machines that 2 management clusters create at once",
+    "Provisioning concurrency across 2 management clusters",
     "2 × 10"
   ]);
 });
@@ -164,7 +169,7 @@ test("failureOf(plan) says which hard limit stands against taking over", () => {
   });
   const worst = worstFailure({rows}, "region");
   expect(worst.outcome).toBe("beyond-limits");
-  expect(worst.message).toMatch(/cannot also manage the rebuilt clusters: .*; (it|they) should use at most/);
+  expect(worst.message).toMatch(/cannot manage the rebuilt clusters without exceeding a hard limit: .*; the limit is/);
 });
 
 test("servers of one's own that have room spare a purchase, but not those of the region that is lost", async () => {
@@ -183,10 +188,10 @@ test("servers of one's own that have room spare a purchase, but not those of the
 test("failureOf(plan) tells clusters to take over from those that are managed once they are made anew", () => {
   const [, manager, region] = failing({...two, layout: "regional"}).rows.map(({message}) => message);
   expect(manager).toMatch(
-    /keep running, but cannot be changed .* 1 management cluster is left, and can take over its clusters from a backup with more hardware: 7 nodes/
+    /keep running, unmanaged .* Failover to the 1 remaining management cluster requires a backup and more hardware: 7 nodes/
   );
   expect(region).toMatch(
-    /the other 70 stay managed\. The fleet controller is lost for all regions until it is restored\. 1 management cluster is left, and can also manage the rebuilt clusters with more hardware: 7 /
+    /the other 70 remain managed\. The fleet controller is down .* To manage the rebuilt clusters, the 1 remaining management cluster needs more hardware: 7 /
   );
 });
 
@@ -219,12 +224,12 @@ test("every view says so where those that take over exceed a limit", () => {
   const [small, large] = [fleet(3_000), fleet(21_000)];
   const row = worstFailure(large, "management-cluster");
   expect(row.exceeds).toContainEqual(expect.stringMatching(/Machine objects/));
-  expect(row.message).toContain(`That exceeds a limit: ${row.exceeds.join("; ")}.`);
+  expect(row.message).toContain(`The added load exceeds a limit: ${row.exceeds.join("; ")}.`);
   expect(survivedSentence(large, catalog)).toContain(
-    `a management cluster, those that take over go beyond a limit: ${row.exceeds.join("; ")}`
+    `a management cluster fails, failover exceeds a limit: ${row.exceeds.join("; ")}`
   );
-  expect(shortFailure(row, catalog)).toContain(`${row.exceeds.length} limits exceeded`);
-  expect(row.stops).toEqual(["150 clusters run on but cannot be changed."]);
+  expect(shortFailure(row, catalog)).toContain(`exceeds ${row.exceeds.length} limits`);
+  expect(row.stops).toEqual(["150 clusters keep running, unmanaged."]);
   expect(survivedSentence(small, catalog)).not.toContain("limit");
   expect(shortFailure(worstFailure(small, "management-cluster"), catalog)).not.toContain("limit");
 });
@@ -234,9 +239,38 @@ test("the loss of each region says what becomes of the metrics of all clusters, 
   const central = {clusters: 100, centraliseMetrics: true};
   const [first, second] = regions({...central, regions: regionsNamed(2)});
   for (const row of [first, ...regions(central)]) {
-    expect(row?.message).toContain("The metrics of all clusters are lost");
-    expect(row && shortFailure(row, catalog)).toContain("central metrics are lost");
+    expect(row?.message).toContain("Centralized metrics are unavailable for all clusters");
+    expect(row && shortFailure(row, catalog)).toContain("centralized metrics unavailable");
   }
-  expect(second?.message).toContain(`The metrics of all clusters stay in ${first?.id}`);
+  expect(second?.message).toContain(`Centralized metrics remain available in ${first?.id}`);
   expect(JSON.stringify(regions({clusters: 100, regions: regionsNamed(2)}))).not.toContain("metrics");
+});
+
+describe("describeRedundancyGap", () => {
+  const gapOf = (input: ScenarioInput) => describeRedundancyGap(failing(input), catalog);
+  const pair = {layout: "multi", managementClusters: 2} as const;
+
+  test("names the limit that failover would exceed", () => {
+    // Rancher supports 5,000 nodes, and the remaining management cluster would have all 9,000.
+    const gap = gapOf({...pair, clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher"});
+    expect(gap).toMatch(/^Not N\+1: .*9,000 machines.*5,000/);
+  });
+
+  test("says that a single management cluster has no failover target", () => {
+    expect(gapOf({clusters: 60})).toMatch(/^Not N\+1: .*no other can take over/);
+  });
+
+  test("says that failover requires more hardware", () => {
+    expect(gapOf({...two, layout: "regional"})).toMatch(/^Not N\+1: .*need more hardware/);
+  });
+
+  test("counts the hosted control planes that go down", () => {
+    expect(gapOf({...pair, clusters: 200, hostedControlPlanes: "kamaji"})).toContain(
+      "100 hosted control planes go down"
+    );
+  });
+
+  test("is empty if the remaining management cluster can take over as it is", () => {
+    expect(gapOf({...pair, clusters: 4, platform: "cluster-api"})).toBe("");
+  });
 });

@@ -1,8 +1,8 @@
 import {expect, test} from "vitest";
 import {failureOf} from "../../../src/lib/failure/failure.js";
 import {mostDown, worstFailure} from "../../../src/lib/failure/messages.js";
-import {adviceFor} from "../../../src/lib/layout/advice.js";
-import {costDifferences, explainOption, spreadWords} from "../../../src/lib/layout/compare.js";
+import {adviceFor, affectsPlan} from "../../../src/lib/layout/advice.js";
+import {costDifferences, explainOption, roundCostColumn, spreadWords} from "../../../src/lib/layout/compare.js";
 import {faultOf, layoutsOf} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {upgradeOrder} from "../../../src/lib/rollout/upgrade-order.js";
@@ -61,9 +61,7 @@ test("k0rdent (github.com/k0rdent/docs, regional clusters): one in each region, 
     onAws
   );
   expect([advice.layout, inRegions(advice.management)]).toEqual(["regional", [1, 1, 1]]);
-  expect(advice.fleetController).toMatch(
-    /^There is no fleet controller above them: no answer needs one.*\(\+ [\d,]+ USD a month\)\.$/
-  );
+  expect(advice.fleetController).toMatch(/^The plan has no fleet controller, .*\(\+\$[\d,]+\/month\)/);
 });
 
 test("Gardener (its blog of 17 April 2025): few large ones unless the law wants more, and traffic eats of the saving", () => {
@@ -72,7 +70,7 @@ test("Gardener (its blog of 17 April 2025): few large ones unless the law wants 
   expect(inRegions(adviceFor(fleet(`${link}&residency=eu`), onAws).management)).toEqual([1, 1]);
   const options = layoutsOf(fleet(link), onAws).filter(({id}) => id === "single" || id === "regional");
   const [single, regional] =
-    costDifferences(options, onAws).find(({name}) => name === "Remote write between regions")?.cells ?? [];
+    costDifferences(options, onAws).find(({name}) => name === "Cross-region remote write")?.cells ?? [];
   expect(single?.usd).toBeGreaterThan(100);
   expect(regional?.usd).toBe(0);
 });
@@ -80,8 +78,8 @@ test("Gardener (its blog of 17 April 2025): few large ones unless the law wants 
 test("Chick-fil-A (medium.com/chick-fil-atech): no management cluster for 2,800 restaurants, each pulls from Git", () => {
   const link = "clusters=2800&machines=8400&provider=metal3&platform=argo-cd";
   const {layout, sentence, sites} = adviceFor(fleet(`${link}&connection=unsteady`), catalog);
-  expect([layout, sentence]).toEqual(["none", expect.stringMatching(/^Your sites need no management cluster/)]);
-  expect(sites.map(({name}) => name)).toContain("What it asks of the network");
+  expect([layout, sentence]).toEqual(["none", expect.stringMatching(/^Your sites do not need a management cluster/)]);
+  expect(sites.map(({name}) => name)).toContain("Network requirements");
   expect(adviceFor(fleet(link), catalog).layout).toBe("multi");
   expect(adviceFor(fleet("clusters=12&connection=unsteady"), catalog).layout).toBe("single");
 });
@@ -126,7 +124,7 @@ test("a stop of all changes that is shorter than a restore takes two management 
   expect(
     [Math.floor(back), Math.ceil(back)].map((outageMinutes) => plan({outageMinutes}, catalog).management.clusters)
   ).toEqual([2, 1]);
-  expect(faultOf(plan({outageMinutes: 0, layout: "single"}, catalog))).toContain("takes longer to come back");
+  expect(faultOf(plan({outageMinutes: 0, layout: "single"}, catalog))).toContain("take longer than your RTO");
 });
 
 test("the time for Rancher to come back holds the five hours that were reported, and says what it counts", () => {
@@ -139,7 +137,7 @@ test("the time for Rancher to come back holds the five hours that were reported,
   expect(minutes?.likely).toBeLessThan(3 * 60);
   expect([rancher?.note, bare?.note]).toEqual([
     expect.stringContaining("roles, tokens and apps"),
-    expect.stringContaining("not users, tokens or agents")
+    expect.stringContaining("excludes a platform's users, tokens and agents")
   ]);
 });
 
@@ -184,14 +182,28 @@ test("the number follows the rule that the page says: demand divided by what may
     const input = {clusters: Math.round(machines / 20), machines, platform: "cluster-api", provider: "aws"} as const;
     const {management, rule} = adviceFor(input, catalog);
     expect(management.clusters).toBe(Math.ceil(machines / 16_000));
-    expect(rule).toContain(machines > 16_000 ? `limits ask for ${management.clusters}` : "the answers decide");
+    expect(rule).toContain(
+      machines > 16_000 ? `limits raise the count to ${management.clusters}` : "your requirements set the count"
+    );
   }
 });
 
 test("where the table of costs has more a month than the advice, a sentence names both", async () => {
   const onHosts = await pricedCatalog("onprem");
   const [input, rented] = [fleet("clusters=400"), plan(fleet("clusters=400&provider=aws"), onAws)];
-  const [, paid] = /for ([\d,]+) USD a month/.exec(adviceFor(input, onHosts).sentence) ?? [];
-  expect(spreadWords(plan(input, onHosts), onHosts)).toContain(`, ${paid} are paid each month`);
+  const [, paid] = /at (\$[\d,]+)\/month/.exec(adviceFor(input, onHosts).sentence) ?? [];
+  expect(spreadWords(plan(input, onHosts), onHosts)).toContain(`includes ${paid}/month in OpEx`);
   expect(spreadWords(rented, onAws)).toBe("");
+});
+
+test("the cross-region question affects a plan only if it has several regions", () => {
+  const decisive = (link: string) =>
+    adviceFor(fleet(link), onAws).questions.flatMap((question) => (affectsPlan(question, onAws) ? question.id : []));
+  expect(decisive("clusters=60&provider=aws")).not.toContain("remote");
+  expect(decisive("clusters=60&provider=aws&regions=us-east-1,eu-west-1")).toContain("remote");
+});
+
+test("a column of cost differences adds up to its total in whole units of the currency", () => {
+  // At 0.5 per USD the parts are 5.4, 5.3 and 10.2, which round to 20, and the total is 20.9.
+  expect(roundCostColumn([10.8, 10.6, 20.4], 41.8, {code: "EUR", rate: 0.5})).toEqual([6, 5, 10]);
 });

@@ -60,7 +60,7 @@ test("explainLayout(option, path) writes the formula of the RTT by distance", ()
   const [option] = layoutsOf(inputs[2] ?? {}, withPlaces);
   if (!option) throw new Error("no option");
   const explanation = explainLayout(option, "rtt.0.ms.likely", withPlaces);
-  expect(explanation.formula).toBe("2 × distance × path factor / km/ms + fixed");
+  expect(explanation.formula).toBe("2 × distance × path factor / km/ms + fixed delay");
   expect(explanation.terms?.[0]?.terms?.map(({cell}) => `${cell?.row} ${cell?.column}`)).toEqual([
     "aws/us-east-1 latitude",
     "aws/us-east-1 longitude",

@@ -81,10 +81,10 @@ test("layoutsOf(input) never advises an etcd that is stretched over regions, wha
   const stretched = (regionRtt: Record<string, number>, count: number) =>
     optionsOf({regions: regionsNamed(count), regionRtt})[3]?.stretched;
   expect(stretched({"r1/r2": 40, "r2/r3": 140, "r3/r1": 90}, 3)).toContain(
-    "Between r2 and r3 every write would wait 140 ms"
+    "Between r2 and r3, every write would wait 140 ms"
   );
   expect(stretched({"r2/r1": 2}, 2)).toBe(
-    "Keep etcd in one region and run a management cluster in each. Between r1 and r2 every write would wait 2 ms, and etcd stops when the region with most members is lost."
+    "Do not stretch etcd across regions; run a management cluster in each region instead. Between r1 and r2, every write would wait 2 ms. etcd would also lose quorum if the region with the most members failed."
   );
 });
 

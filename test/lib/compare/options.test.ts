@@ -1,0 +1,93 @@
+import {describe, expect, test} from "vitest";
+import {arrangeOptions, type Candidates, nameOptions} from "../../../src/lib/compare/options.js";
+import {plan} from "../../../src/lib/plan/plan.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {catalog} from "../../library.js";
+import {regionsNamed} from "../layout/fleets.js";
+
+const today = "2026-11-22";
+const baseline = {clusters: 350};
+/** Saving a scenario pins its start to the next month. */
+const saved = (clusters: number): ScenarioInput => ({clusters, start: "2026-12-01"});
+
+describe("arrangeOptions", () => {
+  const arrange = (candidates: Candidates) => {
+    const {inputs, selected, omitted} = arrangeOptions(candidates, catalog, today);
+    return {clusters: inputs.map(({clusters}) => clusters), selected, omitted};
+  };
+
+  test("has one option while nothing differs from the baseline", () => {
+    expect(arrange({baseline, alternatives: [saved(350)], current: {clusters: 350}}).clusters).toEqual([350]);
+  });
+
+  test("makes the baseline A and the what-if B", () => {
+    expect(arrange({baseline, alternatives: [], current: {clusters: 600}})).toMatchObject({
+      clusters: [350, 600],
+      selected: 1
+    });
+  });
+
+  test("keeps the order when the what-if is saved or another option is selected", () => {
+    const both = [saved(600), saved(500)];
+    expect(arrange({baseline, alternatives: [saved(600)], current: {clusters: 500}}).clusters).toEqual([350, 600, 500]);
+    expect(arrange({baseline, alternatives: both, current: {clusters: 500}}).clusters).toEqual([350, 600, 500]);
+    expect(arrange({baseline, alternatives: both, current: saved(600)})).toMatchObject({
+      clusters: [350, 600, 500],
+      selected: 1
+    });
+  });
+
+  test("leaves out the oldest alternatives if there are more than five options", () => {
+    const alternatives = [1, 2, 3, 4, 5].map(saved);
+    expect(arrange({baseline, alternatives, current: {clusters: 6}})).toEqual({
+      clusters: [350, 3, 4, 5, 6],
+      selected: 4,
+      omitted: 2
+    });
+  });
+
+  test("applies the page's growth to an older link's alternative, but not to a saved scenario", () => {
+    const current = {clusters: 350, horizon: 60};
+    const {inputs} = arrangeOptions(
+      {baseline: current, alternatives: [{clusters: 10}, saved(20)], current},
+      catalog,
+      today
+    );
+    expect(inputs.map(({horizon}) => horizon)).toEqual([60, 60, undefined]);
+  });
+});
+
+describe("nameOptions", () => {
+  const names = (...inputs: ScenarioInput[]) =>
+    nameOptions(
+      inputs.map((input) => plan(input, catalog)),
+      catalog
+    );
+
+  test("names only the settings that tell the options apart", () => {
+    const two = {regions: regionsNamed(2), platform: "rancher"} as const;
+    const larger = {...two, clusters: 600, machines: 15_430};
+    expect(names({...two, clusters: 350, machines: 9_000}, larger, {...larger, regions: regionsNamed(3)})).toEqual([
+      "350 clusters, 2 regions",
+      "600 clusters, 2 regions",
+      "600 clusters, 3 regions"
+    ]);
+  });
+
+  test("tells the same fleet apart by its sizing method or its commitment", () => {
+    expect(names({basis: "guide"}, {})).toEqual(["Guide sizing", "Calculated sizing"]);
+    expect(names({priceBook: "aws"}, {priceBook: "aws", commitment: "3yr"})).toEqual([
+      "Commitment: On-demand",
+      "Commitment: 3 years"
+    ]);
+  });
+
+  test("keeps the user's names, and extends those that two options share", () => {
+    const inputs = [
+      {name: "Q3", clusters: 10},
+      {name: "Q3", clusters: 20},
+      {name: "Q4", clusters: 30}
+    ];
+    expect(names(...inputs)).toEqual(["Q3, 10 clusters", "Q3, 20 clusters", "Q4"]);
+  });
+});

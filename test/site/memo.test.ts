@@ -1,0 +1,93 @@
+import type {Page} from "playwright-core";
+import {describe, expect, test} from "vitest";
+import {visit} from "./browser.js";
+import {untilStill} from "./still.js";
+
+const rancher =
+  "clusters=350&machines=9000&regions=dc1,dc2&platform=rancher&etcdNodes=own&provider=vsphere&objectRetentionDays=396&centraliseMetrics=true";
+const slow = {timeout: 30_000};
+
+const options = (page: Page) => page.getByRole("region", {name: "Options"});
+const optionNames = (page: Page) => options(page).locator("thead b").allTextContents();
+const cellsOf = (page: Page, name: string) =>
+  options(page)
+    .locator("tr", {has: page.getByRole("rowheader", {name, exact: true})})
+    .locator("td")
+    .allTextContents();
+
+async function setClusters(page: Page, clusters: number): Promise<void> {
+  await page.getByRole("textbox", {name: /^(Workload c|C)lusters$/}).fill(String(clusters));
+  await page.keyboard.press("Enter");
+}
+
+async function countSheets(page: Page, format: "A4" | "Letter"): Promise<number> {
+  const pdf = await page.pdf({format, preferCSSPageSize: true});
+  return pdf.toString("latin1").match(/\/Type \/Page\b/g)?.length ?? 0;
+}
+
+describe("the comparison", () => {
+  test("shows a what-if and a saved scenario without a reload, with deltas from the baseline", async () => {
+    const {page, problems} = await visit(`pages/memo?${rancher}`);
+    await page.getByRole("heading", {name: "Failure impact"}).waitFor();
+    expect(await options(page).count()).toBe(0);
+    expect(await page.locator(".memo-summary").textContent()).toMatch(/^Not N\+1: /);
+
+    await setClusters(page, 700);
+    await expect.poll(() => optionNames(page), slow).toEqual(["A: 350 clusters", "B: 700 clusters"]);
+    await page.getByText("File", {exact: true}).click();
+    await page.getByRole("button", {name: "Save for comparison"}).click();
+    await expect.poll(() => page.getByRole("checkbox", {name: /^700 clusters/}).isChecked(), slow).toBe(true);
+
+    await setClusters(page, 175);
+    const names = ["A: 350 clusters", "B: 700 clusters", "C: 175 clusters"];
+    await expect.poll(() => optionNames(page), slow).toEqual(names);
+    expect(await cellsOf(page, "Workload clusters")).toEqual(["350", "700 +350 (+100%)", "175 −175 (−50%)"]);
+
+    await page.getByRole("button", {name: "Select option B"}).click();
+    await page.getByText("Option B is selected").waitFor();
+    expect(await page.locator("h1").textContent()).toMatch(/^700\sclusters/);
+    expect(await optionNames(page)).toEqual(names);
+    expect(problems).toEqual([]);
+  });
+
+  test("opens a released comparison link with its order, selection and rationale", async () => {
+    const {page} = await visit(
+      "pages/memo?a=clusters=100;basis=demand;v=7&b=clusters=200;basis=demand;v=7&pick=b&reason=Growth"
+    );
+    await page.getByText("Option B is selected").waitFor();
+    expect(await optionNames(page)).toEqual(["A: 100 clusters", "B: 200 clusters"]);
+    expect(await page.getByRole("textbox", {name: "Rationale"}).inputValue()).toBe("Growth");
+  });
+});
+
+describe("printing", () => {
+  test.each([
+    ["the XL plan", "pages/memo"],
+    ["a Rancher plan", `pages/memo?${rancher}`]
+  ])("the memo for %s is two sheets of A4 or Letter, without controls", async (_, path) => {
+    const {page} = await visit(path);
+    await page.getByRole("textbox", {name: "Rationale"}).fill("We accept the failover risk until the next expansion.");
+    await page.getByRole("heading", {name: "Inputs and assumptions"}).waitFor();
+    await untilStill(page);
+    expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([2, 2]);
+
+    await page.emulateMedia({media: "print"});
+    const isPrinted = async (text: string | RegExp) => (await page.getByText(text).filter({visible: true}).count()) > 0;
+    for (const text of ["Decision memo", "Rationale: We accept", "20% per year", "p99 write latency"])
+      expect(await isPrinted(text), text).toBe(true);
+    expect(await isPrinted(/and \d+ more|Save for comparison/)).toBe(false);
+    expect(await page.locator("button:not(.number), input, select, textarea").filter({visible: true}).count()).toBe(0);
+  });
+
+  test("the Overview lists its inputs and has no controls", async () => {
+    const {page} = await visit(`?${rancher}`);
+    await page.pdf();
+    await page.emulateMedia({media: "print"});
+    const inputs = page.locator(".printed-inputs");
+    expect(await inputs.isVisible()).toBe(true);
+    expect(await inputs.textContent()).toMatch(/Rancher[\s\S]*20% per year[\s\S]*396 days/);
+    expect(await page.locator("button:not(.number, .region-name), input, select").filter({visible: true}).count()).toBe(
+      0
+    );
+  });
+});
