@@ -68,7 +68,7 @@ export function setComparesLayouts(isOn: boolean): void {
   rebuild();
 }
 
-/** Makes an option the page's scenario. All options are kept as alternatives first, so that none is lost or moves. */
+/** Makes an option the page's scenario, in the same display currency. All options are kept as alternatives first, so that none is lost or moves. */
 export function selectOption({memo: {options}, inputs, forecast}: MemoState, index: number): void {
   const {catalog} = forecast;
   setAlternatives(
@@ -77,7 +77,10 @@ export function selectOption({memo: {options}, inputs, forecast}: MemoState, ind
   );
 
   const resets = Object.fromEntries(Object.keys(forecast.input).map((key) => [key, undefined]));
-  change({...resets, ...inputs[index]}, `Selected option ${options[index]?.letter.toUpperCase()}.`);
+  change(
+    {...resets, ...inputs[index], currency: forecast.input.currency},
+    `Selected option ${options[index]?.letter.toUpperCase()}.`
+  );
 }
 
 /** Lets the browser show the live figures before the forecasts occupy it. */

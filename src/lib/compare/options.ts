@@ -28,9 +28,9 @@ export interface ArrangedOptions {
   readonly omitted: number;
 }
 
-/** Returns a text that is the same for two scenarios exactly if they have the same plan and forecast. */
-export function scenarioKey(input: ScenarioInput, catalog: Catalog, today: string): string {
-  return formatLink(withStartPinned(input, catalog, today), catalog);
+/** Returns a text that identifies a scenario's plan and forecast. The name and the display currency change neither. */
+function scenarioKey(input: ScenarioInput, catalog: Catalog, today: string): string {
+  return formatLink({...withStartPinned(input, catalog, today), name: "", currency: {}}, catalog);
 }
 
 /**
@@ -63,10 +63,12 @@ function withGrowthOf(current: ScenarioInput, alternative: ScenarioInput): Scena
 export function findDifferingSettings(plans: readonly Plan[], catalog: Catalog): FieldKey[] {
   const [baseline = {}, ...others] = plans.map(({scenario}) => scenario);
   const changed = new Set(others.flatMap((scenario) => findChangedSettings(baseline, scenario, catalog)));
+  changed.delete("name");
+  changed.delete("currency");
 
   const starts = new Set(plans.map(({scenario}) => scenario.start).filter((start) => start !== "auto"));
   if (starts.size < 2 && changed.size > 1) changed.delete("start");
-  return fieldKeys.filter((key) => key !== "name" && changed.has(key));
+  return fieldKeys.filter((key) => changed.has(key));
 }
 
 /** The settings that tell options apart best come first. */

@@ -20,6 +20,11 @@ describe("arrangeOptions", () => {
     expect(arrange({baseline, alternatives: [saved(350)], current: {clusters: 350}}).clusters).toEqual([350]);
   });
 
+  test("does not treat a name or a display currency as a what-if", () => {
+    const current = {...baseline, name: "Q3", currency: {EUR: 0.92}};
+    expect(arrange({baseline, alternatives: [], current}).clusters).toEqual([350]);
+  });
+
   test("makes the baseline A and the what-if B", () => {
     expect(arrange({baseline, alternatives: [], current: {clusters: 600}})).toMatchObject({
       clusters: [350, 600],
