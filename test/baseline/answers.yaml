@@ -540,7 +540,6 @@
       - "Not in the cost: the workload clusters themselves; backups of etcd and of the object storage; logs of the workload clusters; load balancers and addresses of applications; licences; installation, migration and training; support of software; staff; requests of queries to object storage; traffic to the internet and to your own sites; traffic of logs and traces between zones; images, repositories and backups that components keep."
     restsOn:
       - "Prices: Azure (eastus2), on demand, as of 2023-08 to 2026-06-18, some undated"
-      - "Control-plane machines per cluster: 0"
       - "Control planes without machines: hosted here by HyperShift"
       - "Infrastructure provider: Azure"
     recommendation: "We recommend A: one management cluster, for 46,199 USD a month. It costs least until December 2029. It has the fewest virtual machines to run. This is for 150 workload clusters with 900 machines. Fleet management survives the loss of a zone, but not of a management cluster or a region. B costs 83,780 USD more until December 2029."
