@@ -16,7 +16,6 @@ const movedSections: Readonly<Record<string, string>> = {
   "#notices": "#missing bill#notices cost#notices growth#notices layouts#notices limits#notices",
   "bill#layout": "bill#by-role-and-by-region",
   "configuration#files": "configuration#alerts configuration#alert- configuration#lab",
-  "configuration#plan": "configuration#checklist configuration#phases",
   "configuration#troubleshooting":
     "configuration#diagrams configuration#reading configuration#tools configuration#trouble- configuration#fix-",
   "configuration#upgrade":

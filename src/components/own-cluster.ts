@@ -1,19 +1,20 @@
 import {sort} from "d3-array";
 import {html} from "htl";
 import type {Catalog} from "../lib/catalog/tables.js";
-import {pacedGrowth, paceOf} from "../lib/operations/pace.js";
+import {detectScenario} from "../lib/operations/detected-scenario.js";
+import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {formatScenarioFile} from "../lib/scenario/file.js";
-import {parseLink} from "../lib/scenario/link.js";
+import {formatLink, parseLink} from "../lib/scenario/link.js";
+import {scaleTierPresets} from "../lib/scenario/scale-tiers.js";
 import {listed} from "../lib/text/fill.js";
 import {formatCount, formatList} from "../lib/text/format.js";
 import {messageOf} from "../lib/text/parse.js";
-import {fleetOf, scenarioOf} from "../lib/verify/cluster.js";
 import type {TextFile} from "../lib/verify/looks.js";
 import {kindOf, readMeasurements} from "../lib/verify/measurements.js";
 import {MOST_LIST_BYTES} from "../lib/verify/objects.js";
 import type {VerifyTables} from "../lib/verify/tables.js";
 import {readText} from "./files.js";
-import {change, openScenario} from "./scenario.js";
+import {type Changes, change, openScenario} from "./scenario.js";
 import {remember, remembered} from "./storage.js";
 
 const KEPT = "measured";
@@ -33,7 +34,6 @@ const ofCluster = {
  * is opened without one and the same tab has read the files before.
  */
 export function ownCluster(tables: VerifyTables, catalog: Catalog) {
-  const {queries} = tables;
   let files: readonly TextFile[] = JSON.parse(remembered(KEPT, "sessionStorage") || "[]");
   const input = html<HTMLInputElement>`<input type="file" multiple id="own-files">`;
   const said = html`<p role="status"></p>`;
@@ -53,18 +53,19 @@ export function ownCluster(tables: VerifyTables, catalog: Catalog) {
   }
 
   function planFor(): void {
-    const {own, looks, answers = []} = whole.value;
-    const found = own ? scenarioOf(own, queries, catalog) : fleetOf(answers, queries, catalog);
-    const {clusters = 0, machines} = found;
+    const found = detectScenario(whole.value, tables, catalog);
+    const {clusters, machines} = found;
+    if (!clusters) return;
+
     const size = [formatCount(clusters, "clusters"), machines && formatCount(machines, "machines")].filter(Boolean);
-    const paced = own && pacedGrowth(paceOf(looks, tables));
-    // Without a link the page shows an example, whose settings do not belong to this cluster.
-    const apply = location.search ? change : openScenario;
-    if (clusters)
-      apply(
-        {...(own && ofCluster), ...found, ...(paced && {...paced, to: undefined, growthPercent: undefined})},
-        `The plan now matches your fleet: ${size.join(", ")}.`
-      );
+    const message = `The plan now matches your fleet: ${size.join(", ")}.`;
+    const linked = readLinkedPlan(catalog);
+    if (!linked) {
+      openScenario(found, message);
+      return;
+    }
+    const replaced = whole.value.own && {...ofCluster, ...inOneRegion(linked)};
+    change({...replaced, ...found, ...(found.mode && {to: undefined, growthPercent: undefined})}, message);
   }
 
   function say(): void {
@@ -99,7 +100,7 @@ export function ownCluster(tables: VerifyTables, catalog: Catalog) {
     read(filesIn(event.dataTransfer));
   });
   say();
-  if (!location.search) planFor();
+  if (!readLinkedPlan(catalog)) planFor();
   return whole;
 }
 
@@ -125,7 +126,22 @@ const takenOf = ({text}: TextFile) => /^taken (\d+)/m.exec(text)?.[1];
 
 /** The plan that the page was opened with, as by the link in the README of its configuration, unless it is a running cluster. */
 function openPlan(catalog: Catalog): TextFile[] {
-  const {input} = parseLink(location.search, catalog);
+  const input = readLinkedPlan(catalog) ?? {};
   const isPlan = Object.keys(input).some((key) => key !== "basis") && !input.ownNodes && !input.measured;
   return isPlan ? [{name: "the open plan", text: formatScenarioFile(input)}] : [];
+}
+
+/** Returns the user's plan from the page's address, or `undefined` if the address has no query or only an example fleet. */
+function readLinkedPlan(catalog: Catalog): ScenarioInput | undefined {
+  if (!location.search) return undefined;
+  const {input} = parseLink(location.search, catalog);
+  const link = formatLink(input, catalog);
+  return scaleTierPresets.some((preset) => formatLink(preset.input, catalog) === link) ? undefined : input;
+}
+
+/** A snapshot covers one management cluster, so its fleet must not be split across the regions of an earlier plan. */
+function inOneRegion({regions = []}: ScenarioInput): Changes {
+  const [first] = regions;
+  if (!first || regions.length === 1) return {};
+  return {regions: [{...first, share: 1}], layout: undefined, managementClusters: undefined, residency: undefined};
 }

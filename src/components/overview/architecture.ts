@@ -17,6 +17,7 @@ import {convertAmounts, formatAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
 import {delta} from "../delta.js";
 import {button, type Child, deferred, el, segmentedControl} from "../dom.js";
+import {siteRoot} from "../explain.js";
 import {fileName, save} from "../files.js";
 import {type Background, bomOf, type LivePlan} from "../live-plan.js";
 import {change} from "../scenario.js";
@@ -90,7 +91,8 @@ function heading({plan}: LivePlan, architecture: Architecture): HTMLElement {
     save(fileName("architecture", plan.scenario, "svg"), architectureSvg(architecture, plan), "image/svg+xml");
   };
   const svg = Object.assign(button("Download SVG", download), {ariaLabel: "Download SVG: architecture"});
-  const actions = el("span", "actions", el("small", "", "Size by"), sizeBy, svg);
+  const compare = el("small", "", el("a", {href: `${siteRoot()}pages/measurements.html#guides`}, "Why they differ"));
+  const actions = el("span", "actions", el("small", "", "Size by"), sizeBy, compare, svg);
   return el("div", "section-head", el("h2", "", "Architecture"), el("small", "", "One square is one VM"), actions);
 }
 

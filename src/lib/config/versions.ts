@@ -11,7 +11,7 @@ import {isKnown} from "./flags.js";
 
 /** What runs beside Cluster API, and whose version is no part of the scenario. */
 export const chosenComponents = ["etcd", "kubernetes"] as const;
-type ChosenComponent = (typeof chosenComponents)[number];
+export type ChosenComponent = (typeof chosenComponents)[number];
 
 export type ChosenVersions = Readonly<Partial<Record<ChosenComponent, string>>>;
 

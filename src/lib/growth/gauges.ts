@@ -5,6 +5,7 @@ import {tierGroups} from "../catalog/vocabulary.js";
 import {filled, type HostUse, loadIn, ownHostsIn, usesOn} from "../cost/own-hosts.js";
 import {pricingFor} from "../cost/pricing.js";
 import {hostOf} from "../cost/servers.js";
+import {once} from "../model/once.js";
 import {say} from "../model/say.js";
 import {inNumbers} from "../model/value.js";
 import {nodesNeeded} from "../plan/capacity.js";
@@ -155,8 +156,18 @@ function hostedGauges(planned: Plan, isShort: boolean, catalog: Catalog): Gauge[
   );
 }
 
+/** Returns the tables without the rule that runs a small fleet's platform on the control plane nodes. */
+const withWorkersAtAnySize = once(
+  (catalog: Catalog): Catalog => ({
+    ...catalog,
+    rules: catalog.rules.map((rule) => (rule.id === "usual-fleet-clusters" ? {...rule, value: 0} : rule))
+  })
+);
+
 export function nodeGauges({scenario}: Plan, nodes: readonly OwnNodes[], catalog: Catalog): Gauge[] {
-  const single = plan({...scenario, basis: "demand", managementClusters: 1}, catalog);
+  // If the cluster has workers, the load of the platform counts against them, however small the fleet is.
+  const tables = nodes.some(({role}) => role === "worker") ? withWorkersAtAnySize(catalog) : catalog;
+  const single = plan({...scenario, basis: "demand", managementClusters: 1}, tables);
   const tierOf = ({role}: OwnNodes) => (role === "worker" ? "platform" : role);
   const tiers = new Set(nodes.map(tierOf));
   const lacks = nodesNeeded(nodes, single, catalog);

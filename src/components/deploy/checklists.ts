@@ -1,0 +1,77 @@
+/** Shows the rollout plan and the checklists. The browser remembers the completed steps of each scenario by its name. */
+
+import {type StepGroup, ticksKey, ticksOf, ticksText} from "../../lib/operations/operations.js";
+import type {Plan} from "../../lib/plan/plan.js";
+import {upperFirst} from "../../lib/text/format.js";
+import {deferred, el} from "../dom.js";
+import {copyable} from "../files.js";
+import {remember, remembered} from "../storage.js";
+import {number} from "../table.js";
+
+type Step = StepGroup["steps"][number];
+
+/** The titles of the groups that the user has unfolded. They outlive a checklist, which is rebuilt on every change. */
+const openGroups = new Set<string>();
+
+/** Lays out the phases of a rollout side by side, in order. */
+export function rolloutPhases(groups: readonly StepGroup[], plan: Plan): HTMLElement {
+  const phases = groups.map((group) => {
+    const {list, progress} = stepList(group, plan);
+    return el(
+      "section",
+      "",
+      el("p", "", el("b", "", upperFirst(group.when)), progress),
+      el("h3", "", group.title),
+      list
+    );
+  });
+  return deferred(el("div", "phases", phases));
+}
+
+/** Lists groups of steps, each folded under its title and progress. */
+export function foldedChecklist(groups: readonly StepGroup[], plan: Plan): HTMLElement {
+  const folded = groups.map((group) => {
+    const {title, when} = group;
+    const {list, progress} = stepList(group, plan);
+    const summary = el("summary", "", el("b", "", title), when && ` (${when})`, " ", progress);
+    const details = el("details", {open: openGroups.has(title) && ""}, summary, list);
+    details.addEventListener("toggle", () => (details.open ? openGroups.add(title) : openGroups.delete(title)));
+    return details;
+  });
+  return deferred(el("div", "checklist", folded));
+}
+
+function stepList({steps}: StepGroup, plan: Plan): {list: HTMLElement; progress: HTMLElement} {
+  const key = ticksKey(plan);
+  const readCompleted = () => new Set(ticksOf(remembered(key)));
+  const items = steps.map((step) => stepItem(step, readCompleted().has(step.id)));
+  const list = el("ul", "step-list", items);
+  const progress = el("small", "");
+
+  function showProgress(): void {
+    progress.textContent = `${list.querySelectorAll(":checked").length} of ${steps.length} done`;
+  }
+
+  list.addEventListener("change", ({target}) => {
+    const {checked, value: id} = target as HTMLInputElement;
+    const completed = readCompleted(); // the other lists on the page save under the same key
+    if (checked) completed.add(id);
+    else completed.delete(id);
+    remember(key, ticksText(completed));
+    showProgress();
+  });
+  showProgress();
+  return {list, progress};
+}
+
+function stepItem({id, title, text, command}: Step, isCompleted: boolean): HTMLElement {
+  const checkbox = el("input", {type: "checkbox", value: id, checked: isCompleted && ""});
+  const description = text.map(({text, path}) => (path ? number(1, path, () => text) : text));
+  return el(
+    "li",
+    "",
+    el("label", "", checkbox, el("b", "", title)),
+    el("p", "", description),
+    command && copyable(command, title)
+  );
+}

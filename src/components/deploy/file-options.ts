@@ -1,0 +1,61 @@
+/** The inputs that select which configuration files are generated. */
+
+import type {ConfigTables} from "../../lib/catalog/tables.js";
+import {parts} from "../../lib/config/parts.js";
+import {
+  type ChosenComponent,
+  type ChosenVersions,
+  defaultVersion,
+  versionsToChoose
+} from "../../lib/config/versions.js";
+import {allManaged, type Plan} from "../../lib/plan/plan.js";
+import {el} from "../dom.js";
+import {kept} from "../kept.js";
+
+export interface FileTarget {
+  readonly versions: ChosenVersions;
+  /** The management cluster that the files are sized for. */
+  readonly managementCluster: string;
+}
+
+type Input<Value> = HTMLElement & {value: Value};
+
+/** Creates an input for `view` that selects versions and a management cluster. The page's address keeps the choices. */
+export function fileTargetInput(plan: Plan, tables: ConfigTables): Input<FileTarget> {
+  const versionSelect = (component: ChosenComponent, label: string) => {
+    const initial = defaultVersion(tables, component, {}, plan.scenario.capiVersion);
+    return kept(`c.${component}`, select(label, versionsToChoose(tables, component).toReversed(), initial));
+  };
+  const kubernetes = versionSelect("kubernetes", "Kubernetes");
+  const etcd = versionSelect("etcd", "etcd");
+  const ids = allManaged(plan).map(({id}) => id);
+  const sizedFor = kept("c.for", select("Sized for", ids, plan.ladder.largestManagementCluster));
+
+  const root = el("div", "row file-target", kubernetes, etcd, ids.length > 1 && sizedFor);
+  const get = (): FileTarget => ({
+    versions: {kubernetes: kubernetes.value, etcd: etcd.value},
+    managementCluster: sizedFor.value
+  });
+  return Object.defineProperty(root, "value", {get}) as typeof root & Input<FileTarget>;
+}
+
+/** Creates a labeled menu that ignores a value that is not among its options. */
+function select(label: string, values: readonly string[], initial: string): Input<string> {
+  const options = values.map((value) => new Option(value, value, false, value === initial));
+  const menu = el("select", {"aria-label": label}, options);
+  const root = el("label", "", `${label} `, menu);
+  return Object.defineProperty(root, "value", {
+    get: () => menu.value,
+    set(value: string) {
+      if (values.includes(value)) menu.value = value;
+    }
+  }) as typeof root & Input<string>;
+}
+
+/** Creates an input for `view` whose value lists the optional parts that are checked. */
+export function optionalFilesInput(): Input<string[]> {
+  const labels = parts.map(({name, about}) => el("label", "", el("input", {type: "checkbox", value: name}), about));
+  const root = el("div", "optional-files", labels);
+  const get = () => Array.from(root.querySelectorAll<HTMLInputElement>(":checked"), ({value}) => value);
+  return Object.defineProperty(root, "value", {get}) as typeof root & Input<string[]>;
+}

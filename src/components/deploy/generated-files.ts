@@ -1,0 +1,79 @@
+/** Shows the generated configuration files, their notices and the settings that they change. */
+
+import {sort} from "d3-array";
+import type {ConfigFile, ConfigValue} from "../../lib/config/config-file.js";
+import type {FleetContext} from "../../lib/config/context.js";
+import {filesFor} from "../../lib/config/files.js";
+import {configNotices, distinctValues, valuesSentence} from "../../lib/config/notices.js";
+import {versionsFor} from "../../lib/config/versions.js";
+import {zipFiles} from "../../lib/export/zip.js";
+import {sizedFor} from "../../lib/plan/plan.js";
+import {button, deferred, el} from "../dom.js";
+import {copyable, fileName, save} from "../files.js";
+import {firstFew, table} from "../table.js";
+import type {FileTarget} from "./file-options.js";
+
+export interface Configuration {
+  readonly context: FleetContext;
+  readonly files: readonly ConfigFile[];
+}
+
+const FILES_SHOWN_FIRST = 10;
+
+export function generateConfiguration(
+  {plan, ...data}: Omit<FleetContext, "versions">,
+  target: FileTarget,
+  optionalParts: readonly string[]
+): Configuration {
+  const versions = versionsFor(plan.scenario, target.versions, data.tables);
+  const sized = target.managementCluster ? sizedFor(plan, target.managementCluster) : plan;
+  const context = {...data, plan: sized, versions};
+  return {context, files: filesFor(context, optionalParts)};
+}
+
+export function downloadFilesButton({context, files}: Configuration, className = ""): HTMLElement {
+  const download = () => save(fileName("config", context.plan.scenario, "zip"), zipFiles(files), "application/zip");
+  return deferred(button(`Download ${files.length} files (ZIP)`, download, className));
+}
+
+export function configurationSummary({context, files}: Configuration): HTMLElement {
+  const notices = configNotices(context).map(({message}) => el("li", "", message));
+  return deferred(
+    el(
+      "div",
+      "",
+      el("p", "", valuesSentence(files, context.versions, context.plan)),
+      notices.length > 0 && el("ul", "notices", notices)
+    )
+  );
+}
+
+export function fileList({files}: Configuration): HTMLElement {
+  const items = files.map(fileItem);
+  return deferred(el("div", "files", items, firstFew(items, FILES_SHOWN_FIRST)));
+}
+
+function fileItem({path, about, text}: ConfigFile): HTMLElement {
+  const id = `file-${path.toLowerCase().replace(/[^a-z0-9]+/g, "-")}`;
+  const details = el("details", {id}, el("summary", "", el("code", "", path), " ", el("small", "", about)));
+  details.addEventListener("toggle", () => details.append(copyable(text, path)), {once: true});
+  return details;
+}
+
+export function nonDefaultSettings({files}: Configuration): HTMLElement {
+  const hasDefault = (setting: ConfigValue) => setting.default !== null && setting.default !== "";
+  const changed = distinctValues(files).filter(({isDefault}) => !isDefault);
+  const rows = sort(changed, (setting) => !hasDefault(setting)).map((setting) => ({
+    Setting: settingName(setting),
+    "This plan": String(setting.value),
+    Default: hasDefault(setting) ? String(setting.default) : "None",
+    Reason: setting.why
+  }));
+  return deferred(table("Non-default settings", rows, {hideCaption: true, few: 8}));
+}
+
+/** A long name may wrap after any of its dots. */
+function settingName({name, component, of}: ConfigValue): HTMLElement {
+  const segments = name.split(/(?<=\.)/).map((segment) => [segment, el("wbr", "")]);
+  return el("span", "", el("code", "", segments), " ", el("small", "", of ?? component));
+}

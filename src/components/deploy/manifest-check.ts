@@ -1,0 +1,38 @@
+/** Checks the flags in a manifest that the user pastes. */
+
+import {checkedLines, checkText, type FlagFinding} from "../../lib/config/check/check.js";
+import type {ConfigContext} from "../../lib/config/context.js";
+import {el} from "../dom.js";
+import {table} from "../table.js";
+
+const problemNames: Readonly<Record<FlagFinding["problem"], string>> = {
+  wrong: "Invalid",
+  unknown: "Unknown flag",
+  "too-new": "Requires a newer version",
+  removed: "Removed",
+  deprecated: "Deprecated",
+  ignored: "Ignored",
+  "not-listed": "Not verified",
+  "bad-value": "Invalid value",
+  "out-of-range": "Value not allowed",
+  "unknown-gate": "Unknown feature gate"
+};
+
+export function manifestInput(): HTMLTextAreaElement {
+  const placeholder = "Paste a manifest, a patch, Helm values or a list of flags. The text never leaves your browser.";
+  return el("textarea", {placeholder, rows: "5", spellcheck: "false", "aria-label": "Manifest to check"});
+}
+
+export function manifestFindings(text: string, {versions, tables}: ConfigContext): HTMLElement {
+  if (!text.trim()) return el("div", "");
+
+  const result = checkText(text, versions, tables);
+  const scope = checkedLines(result).map((line) => [el("br", ""), el("small", "", line)]);
+  const rows = result.findings.map(({line, name, problem, message}) => ({
+    Line: line,
+    Flag: name,
+    Problem: problemNames[problem],
+    Details: message
+  }));
+  return el("div", "", el("p", "", el("b", "", result.sentence), scope), table("Errors and warnings", rows));
+}

@@ -1,0 +1,28 @@
+/** Shows how long it takes to create and to upgrade all workload clusters. */
+
+import type {Catalog} from "../../lib/catalog/tables.js";
+import type {Plan} from "../../lib/plan/plan.js";
+import type {WaitId} from "../../lib/rollout/creation.js";
+import {rolloutHeadline} from "../../lib/rollout/headline.js";
+import {rollout} from "../../lib/rollout/rollout.js";
+import {deferred, el} from "../dom.js";
+import {number, table} from "../table.js";
+
+const constraintNames: Readonly<Record<WaitId, string>> = {
+  clients: "Controller API rate limits",
+  cpu: "Control plane CPU",
+  controllers: "Controller throughput",
+  provider: "Machine provisioning",
+  cluster: "Creation time of a single cluster",
+  "control-planes": "Hosted control plane operator"
+};
+
+export function provisioningTime(plan: Plan, catalog: Catalog): HTMLElement {
+  const estimate = rollout(plan, catalog);
+  const rows = estimate.time.waits.map(({id, minutes}) => ({
+    Constraint: constraintNames[id],
+    Minutes: number(minutes, `rollout.time.waits.${id}.minutes`)
+  }));
+  const constraints = table("Time to create all clusters (the slowest constraint determines the total)", rows);
+  return deferred(el("div", "", el("p", "", rolloutHeadline(plan, estimate, catalog)), constraints));
+}

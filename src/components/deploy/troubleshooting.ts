@@ -1,0 +1,20 @@
+/** Lists common symptoms and known issues, with their fixes. */
+
+import type {Operations} from "../../lib/catalog/tables.js";
+import {table} from "../table.js";
+
+export function symptomTable({troubleshooting}: Operations): HTMLElement {
+  const rows = troubleshooting.map(({symptom, cause, fix}) => ({Symptom: symptom, Cause: cause, Fix: fix}));
+  const ids = troubleshooting.map(({id}) => `trouble-${id}`);
+  return table("Symptoms, causes and fixes", rows, {hideCaption: true, few: 20, ids});
+}
+
+export function knownIssueTable({knownFixes}: Operations): HTMLElement {
+  const rows = knownFixes.map(({problem, component, since, fix}) => ({
+    Issue: problem,
+    Component: component,
+    "Fixed in": since ?? "",
+    Action: fix
+  }));
+  return table("Known issues by version", rows, {few: 6, id: "fixes", ids: knownFixes.map(({id}) => `fix-${id}`)});
+}

@@ -1,0 +1,52 @@
+/** The buttons of the Health check page: the sample and the collection scripts. */
+
+import {promqlScript} from "../../lib/verify/prometheus.js";
+import type {VerifyTables} from "../../lib/verify/tables.js";
+import {button, el} from "../dom.js";
+import {save} from "../files.js";
+import type {LivePlan} from "../live-plan.js";
+
+/**
+ * Creates an input for `view` that shows and closes the sample.
+ *
+ * @param fileInput the box for the user's files; loading or clearing files closes the sample
+ */
+export function sampleInput(fileInput: HTMLElement): HTMLElement & {value: boolean} {
+  const note = el("span", "");
+  const toggle = button("", () => update(!root.value));
+  const root = Object.assign(el("div", {id: "sample"}, note, toggle), {value: false});
+
+  function update(isShown: boolean): void {
+    root.value = isShown;
+    root.className = isShown ? "caveats" : "row";
+    toggle.className = isShown ? "" : "primary";
+    toggle.textContent = isShown ? "Close sample" : "Show sample result";
+    note.hidden = !isShown;
+    root.dispatchEvent(new Event("input", {bubbles: true}));
+  }
+
+  note.append(
+    el("b", "", "This is a sample with synthetic data. "),
+    "It was not recorded from a real cluster, so do not run its commands. Your own plan and files are unchanged."
+  );
+  fileInput.addEventListener("input", () => root.value && update(false));
+  update(false);
+  return root;
+}
+
+function scriptButton(text: string, name: string, write: () => string): HTMLElement {
+  return button(text, () => save(name, write(), "text/x-shellscript"));
+}
+
+export function snapshotScriptButton({clusterScript}: VerifyTables): HTMLElement {
+  return scriptButton("Download script", "headroom-cluster.sh", () => clusterScript);
+}
+
+export function metricScriptButtons({plan, catalog}: LivePlan, tables: VerifyTables): HTMLElement {
+  return el(
+    "div",
+    "row",
+    scriptButton("Download Prometheus script", "headroom-promql.sh", () => promqlScript(plan, tables, catalog)),
+    scriptButton("Download object script", "headroom-objects.sh", () => tables.objectsScript)
+  );
+}

@@ -1,0 +1,69 @@
+/** Compares what was measured with the model's load and the plan's targets. */
+
+import {tightFrom} from "../../lib/sizing/limits.js";
+import {formatQuantity, formatShort} from "../../lib/text/format.js";
+import type {ComparedFigure, ComparedKind} from "../../lib/verify/compare.js";
+import type {CheckedValue} from "../../lib/verify/limits.js";
+import type {Child} from "../dom.js";
+import {number, table} from "../table.js";
+import type {HealthCheck} from "./health-check.js";
+
+export async function measurementTables(check: HealthCheck): Promise<Child> {
+  const {fio, measured} = check.results;
+  return [
+    await utilizationChart(check),
+    loadTable(measured?.demand ?? []),
+    objectTable(measured?.kinds ?? []),
+    targetTable([...(fio?.rows ?? []), ...(measured?.targets ?? []), ...(measured?.checks ?? [])])
+  ];
+}
+
+/** A snapshot has its bottleneck table instead of this chart. */
+async function utilizationChart({results, review, plan, catalog}: HealthCheck): Promise<Child> {
+  if (review || !results.measured?.limits.length) return undefined;
+  const {limitsChart} = await import("../limits.js");
+  const limits = results.measured.limits.map((limit) =>
+    limit.id === "etcd-db" ? {...limit, label: `${limit.label} vs. ${limit.by}`} : limit
+  );
+  return limitsChart("Measured limit utilization (%)", limits, tightFrom(plan.scenario, catalog), "action needed");
+}
+
+function loadTable(figures: readonly ComparedFigure[]): HTMLElement {
+  const rows = figures.flatMap(({label, unit, measured, modelled, paths}) => {
+    if (measured === null) return [];
+    return {
+      Metric: label,
+      Unit: unit,
+      Measured: Number(measured.toPrecision(4)),
+      "Model low": number(modelled.low, paths.low, formatShort),
+      "Model likely": number(modelled.likely, paths.likely, formatShort),
+      "Model high": number(modelled.high, paths.high, formatShort)
+    };
+  });
+  return table("Measured vs. modeled load", rows);
+}
+
+function objectTable(kinds: readonly ComparedKind[]): HTMLElement {
+  const rows = kinds.map(({kind, count, meanKB, planned}) => ({
+    Kind: kind,
+    Count: formatShort(count),
+    "Planned count": planned ? formatShort(planned.count) : "–",
+    "Mean size (kB)": formatShort(meanKB),
+    "Planned size (kB)": planned ? formatShort(planned.meanKB) : "–"
+  }));
+  return table("Objects by kind, largest total size first", rows);
+}
+
+function targetTable(checks: readonly CheckedValue[]): HTMLElement {
+  const rows = checks.flatMap(({label, unit, measured, target, atLeast, status, why}) => {
+    if (measured === null) return [];
+    return {
+      Metric: label,
+      Measured: formatQuantity(measured, unit, formatShort),
+      Target: `${atLeast ? "at least" : "at most"} ${formatQuantity(target, unit, formatShort)}`,
+      Met: status === "pass" ? "Yes" : "No",
+      Notes: why
+    };
+  });
+  return table("Targets", rows);
+}

@@ -1,0 +1,75 @@
+/** The body of a health check: what to do, what runs out, what changed and what was measured. */
+
+import type {RoomRow} from "../../lib/growth/room.js";
+import type {Review} from "../../lib/operations/review.js";
+import {convertAmounts} from "../../lib/text/currency.js";
+import {type Child, deferred, el} from "../dom.js";
+import {copyable} from "../files.js";
+import {table} from "../table.js";
+import type {HealthCheck} from "./health-check.js";
+import {measurementTables} from "./measurements.js";
+import {isAssumed} from "./summary.js";
+
+export async function healthReport(check: HealthCheck | undefined): Promise<HTMLElement> {
+  if (!check) return el("div", "");
+  const {review, verdict, files, isSample} = check;
+  const measurements = await measurementTables(check);
+  if (!review) return deferred(el("div", "", measurements));
+
+  const hint = " To compare the cluster with its original plan, load the scenario file that it was deployed from.";
+  const conclusion = el("p", "", verdict, !files.madeBy && !isSample && hint);
+  const sections = await reviewSections(review, check);
+  return deferred(el("div", "", sections, section("measured", "Measurements", conclusion, measurements)));
+}
+
+async function reviewSections(review: Review, check: HealthCheck): Promise<Child> {
+  const [{formatReason, trendCells}, {roomTable}] = await Promise.all([
+    import("../../lib/operations/review.js"),
+    import("../room.js")
+  ]);
+  const {room, steps, since, changes, pace, differences} = review;
+  const inCurrency = (text: string) => convertAmounts(text, check.currency);
+
+  const bottlenecks = room.map((row) => markAssumptions(row, check));
+  const method =
+    "Current use is modeled from the fleet, and calibrated with the snapshot's etcd and API server metrics.";
+  const actions = steps.map(({when, problem, why, command}) =>
+    el(
+      "li",
+      "",
+      el("b", "", `${when}: ${inCurrency(problem)}.`),
+      why && el("small", "", formatReason(inCurrency(why))),
+      command && copyable(command, `Command: ${problem}`)
+    )
+  );
+  const trendCaption = `Measured over the last ${pace.span}. Parentheses show the P10 to P90 range if the trend continues.`;
+
+  return [
+    room.length > 0 && section("room", "Bottlenecks", el("p", "", method), roomTable(bottlenecks, review.end)),
+    steps.length > 0 && section("actions", "Recommended actions, in order", el("ol", "steps", actions)),
+    since && section("changes", since, list(changes)),
+    since && section("pace", "Growth rate", table(trendCaption, pace.trends.map(trendCells)), list(pace.notes)),
+    differences.length > 0 && section("differences", "Differences from the original plan", list(differences))
+  ];
+}
+
+/** The resources whose use is the machine count itself, or a share of it. */
+const machineCounts = ["prism-vms", "nodes-per-workload-cluster"];
+
+function markAssumptions(row: RoomRow, check: HealthCheck): RoomRow {
+  const limit = check.catalog.limits.find(({id}) => id === row.id);
+  const isProviderLimit = limit && "provider" in limit && Boolean(limit.provider);
+  if (isProviderLimit && isAssumed("provider", check)) return {...row, name: `${row.name} (assumed provider)`};
+  if (machineCounts.includes(row.id) && isAssumed("machines", check))
+    return {...row, name: `${row.name} (assumed count)`};
+  return row;
+}
+
+function section(id: string, title: string, ...contents: Child[]): HTMLElement {
+  return el("section", {id, class: "review"}, el("h2", "", title), contents);
+}
+
+function list(sentences: readonly string[]): Child {
+  const items = sentences.map((sentence) => el("li", "", sentence));
+  return items.length > 0 && el("ul", "notices", items);
+}

@@ -1,0 +1,89 @@
+/** The top of a health check: its heading, what the snapshot contains, and what had to be assumed. */
+
+import {sum} from "d3-array";
+import {factsOf} from "../../lib/catalog/vocabulary.js";
+import {dayText} from "../../lib/growth/dates.js";
+import type {FieldKey} from "../../lib/scenario/fields.js";
+import {convertAmounts} from "../../lib/text/currency.js";
+import {formatCount, formatNumber, sentences} from "../../lib/text/format.js";
+import {button, type Child, deferred, el} from "../dom.js";
+import {editField} from "../scenario.js";
+import type {HealthCheck} from "./health-check.js";
+
+const introduction = [
+  "Check the capacity of a running management cluster",
+  "A read-only script takes a snapshot of your management cluster in about 30 seconds and requires only kubectl.",
+  "The snapshot contains counts, sizes, versions and flags, but no names, addresses or secrets.",
+  "Load snapshots from several months to forecast from actual growth."
+];
+
+/** Makes the first sentence of the result the heading, and the rest the lead. */
+export function headline(check: HealthCheck | undefined): {heading: HTMLElement; lead: HTMLElement} {
+  const [first = "", ...rest] = check ? listResultSentences(check) : introduction;
+  return {
+    heading: deferred(el("span", "", check?.isSample && "Sample: ", first.replace(/\.$/, ""))),
+    lead: deferred(el("span", "", rest.join(" ")))
+  };
+}
+
+function listResultSentences({review, verdict, currency}: HealthCheck): string[] {
+  return sentences(convertAmounts(review ? `${review.heading} ${review.lead}`.trim() : verdict, currency));
+}
+
+/** Whether neither the files nor the user supplied a setting, so that the plan uses its default. */
+export function isAssumed(key: "machines" | "provider", {detected, input}: HealthCheck): boolean {
+  if (key === "machines" && input.classes?.length) return false;
+  return detected[key] === undefined && input[key] === undefined;
+}
+
+export function snapshotSummary(check: HealthCheck | undefined): HTMLElement {
+  if (!check) return el("div", "");
+  return deferred(el("div", "", snapshotFigures(check), assumptionNote(check)));
+}
+
+function snapshotFigures(check: HealthCheck): Child {
+  const {files, plan, detected, isSample} = check;
+  const snapshot = files.own;
+  if (!snapshot) return undefined;
+
+  const {scenario} = plan;
+  const fromSnapshot = isSample ? "Synthetic" : "From the snapshot";
+  const originOf = (key: "clusters" | "machines" | "provider"): Child => {
+    if (key !== "clusters" && isAssumed(key, check)) return el("span", "tag assumed", "Assumed");
+    return scenario[key] === detected[key] ? fromSnapshot : "From your settings";
+  };
+  const figure = (name: string, value: string, note: Child) =>
+    el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), el("small", "", note)));
+
+  const nodes = sum(snapshot.nodes, (pool) => pool.nodes);
+  const {length: snapshots} = files.looks;
+  const series = snapshots > 1 && `Latest of ${formatCount(snapshots, "snapshots")}`;
+  return el(
+    "dl",
+    "key-figures",
+    figure("Workload clusters", formatNumber(scenario.clusters), originOf("clusters")),
+    figure("Machines", formatNumber(scenario.machines), originOf("machines")),
+    figure("Provider", factsOf(scenario.provider).name, originOf("provider")),
+    snapshot.pools.count > 0 && figure("MachinePools", formatNumber(snapshot.pools.count), fromSnapshot),
+    nodes > 0 && figure("Management cluster nodes", formatNumber(nodes), fromSnapshot),
+    snapshot.taken && figure("Snapshot date", dayText(snapshot.taken.slice(0, 10)), series)
+  );
+}
+
+function assumptionNote(check: HealthCheck): Child {
+  if (!check.assumptions.length) return undefined;
+  const items = check.assumptions.map((sentence) => el("li", "", sentence));
+  const editButton = (text: string, key: FieldKey) => button(text, () => editField(key));
+  const actions = el(
+    "span",
+    "row",
+    isAssumed("provider", check) && editButton("Set provider", "provider"),
+    isAssumed("machines", check) && editButton("Enter machine count", "machines")
+  );
+  return el(
+    "div",
+    "caveats",
+    el("div", "", el("b", "", "This result depends on assumptions"), el("ul", "", items)),
+    actions
+  );
+}

@@ -1,0 +1,97 @@
+/** Shows how closely the model's predictions match measurements of real systems. */
+
+import * as Plot from "@observablehq/plot";
+import {sort} from "d3-array";
+import type {Catalog, Reference} from "../../lib/catalog/tables.js";
+import {formatShort, sentences} from "../../lib/text/format.js";
+import {type Evidence, errorText, tallySentence} from "../../lib/verify/evidence.js";
+import {chart, nameAxis, nameRows} from "../chart.js";
+import {el} from "../dom.js";
+import {table} from "../table.js";
+import {sourceLinks} from "./source-list.js";
+
+const METRICS_SHOWN_FIRST = 10;
+
+const useNames = {checked: "Validation", fitted: "Calibration", shown: "Reference"} as const;
+
+const rangeNames = {
+  within: "Within predicted range",
+  outside: "Outside predicted range",
+  none: "No predicted range"
+} as const;
+
+const ratioOf = ({likely, measured}: Evidence) => likely / measured;
+const metricOf = ({what, system}: Evidence) => `${what} (${system})`;
+const rangeNameOf = ({within}: Evidence) => rangeNames[within === null ? "none" : within ? "within" : "outside"];
+const sortByError = (evidence: readonly Evidence[]) => sort(evidence, (row) => -Math.abs(Math.log(ratioOf(row))));
+
+/** Returns the page's heading, and the sentences that account for the measurements that it leaves out. */
+export function describeAccuracy(evidence: readonly Evidence[], catalog: Catalog): {heading: string; details: string} {
+  const [heading = "", ...details] = sentences(tallySentence(evidence, catalog));
+  return {heading: heading.replace(/\.$/, ""), details: details.join(" ")};
+}
+
+/** Charts the least accurate metrics, with a checkbox that shows all of them. */
+export function accuracyChart(evidence: readonly Evidence[]): HTMLElement {
+  const metrics = [...new Set(sortByError(evidence).map(metricOf))];
+  const showAll = el("input", {type: "checkbox"});
+  const place = el("div", "");
+
+  function render(): void {
+    const shown = showAll.checked ? metrics : metrics.slice(0, METRICS_SHOWN_FIRST);
+    const scope = showAll.checked ? "all metrics" : `${METRICS_SHOWN_FIRST} least accurate metrics`;
+    const rows = evidence.filter((row) => shown.includes(metricOf(row)));
+    place.replaceChildren(ratioChart(`Ratio of predicted to measured value (1 is exact): ${scope}`, shown, rows));
+  }
+
+  showAll.addEventListener("change", render);
+  render();
+  return el("div", "", place, el("form", "", el("label", "", showAll, `Show all ${metrics.length} metrics`)));
+}
+
+function ratioChart(title: string, metrics: readonly string[], rows: readonly Evidence[]): HTMLElement {
+  const dot = {x: ratioOf, y: metricOf, r: 4};
+  const describe = ({what, at, system, measured, likely, unit}: Evidence) =>
+    `${what}, ${system}, ${at}\nMeasured ${formatShort(measured)} ${unit}, predicted ${formatShort(likely)}`;
+  const validations = rows.filter(({checks}) => checks === "checked");
+  const options = (width: number): Plot.PlotOptions => ({
+    ...nameRows(width, metrics, 20),
+    marginRight: 16,
+    x: {type: "log", grid: true, label: null, inset: 12, tickFormat: "~g"},
+    color: {legend: true, domain: Object.values(rangeNames), range: ["var(--accent)", "var(--warm)", "var(--soft)"]},
+    marks: [
+      nameAxis(width),
+      Plot.ruleX([1], {stroke: "currentColor"}),
+      Plot.dot(rows, {...dot, stroke: rangeNameOf, fill: "var(--bg)", title: describe, tip: true}),
+      Plot.dot(validations, {...dot, fill: rangeNameOf})
+    ]
+  });
+
+  const byRatio = sort(rows, ratioOf);
+  const extremes = [...byRatio.slice(0, 1), ...byRatio.slice(-1)].map(
+    (row) => `${formatShort(ratioOf(row))}× the measured value for "${metricOf(row)}"`
+  );
+  return chart(title, options, `Predictions range from ${extremes.join(" to ")}. The table below lists all values.`);
+}
+
+export function predictionTable(evidence: readonly Evidence[], catalog: Catalog): HTMLElement {
+  const sorted = sortByError(evidence);
+  const rows = sorted.map((row) => ({
+    Metric: row.what,
+    Setup: `${row.system}, ${row.at}`,
+    Measured: formatShort(row.measured),
+    Predicted: formatShort(row.likely),
+    "Predicted range": row.within === null ? "–" : `${formatShort(row.low)} to ${formatShort(row.high)}`,
+    Unit: row.unit,
+    Error: errorText(row.errorPercent),
+    Use: useNames[row.checks],
+    Source: sourceLinks([row.source], catalog)
+  }));
+  const ids = sorted.map(({id}) => id);
+  return table("Predictions compared with real systems, largest error first", rows, {few: 10, ids});
+}
+
+export function notPredictedTable({notPredicted}: Reference): HTMLElement {
+  const rows = notPredicted.map(({system, what, why}) => ({System: system, Measurement: what, Reason: why}));
+  return table("Measurements that the model does not predict", rows, {id: "not-predicted", few: 6});
+}

@@ -1,0 +1,199 @@
+/** Shows the guide's design next to the calculated sizing, with the cost of each and the reasons for the gap. */
+
+import {buildBom} from "../../lib/bom/bom.js";
+import {type BomGroup, type BomTotals, describeSizes, sumLines} from "../../lib/bom/groups.js";
+import {
+  type ByMethod,
+  type ComparisonRow,
+  compareWithGuide,
+  type GuideComparison,
+  type SizingMethod,
+  sizingMethods
+} from "../../lib/compare/guide-comparison.js";
+import type {Reason} from "../../lib/compare/guide-reasons.js";
+import {tcoLabel} from "../../lib/cost/cost.js";
+import type {Forecast} from "../../lib/risk/overview.js";
+import type {ScenarioInput} from "../../lib/scenario/fields.js";
+import {formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCount, formatNumber} from "../../lib/text/format.js";
+import type {Evidence} from "../../lib/verify/evidence.js";
+import {type Child, deferred, el} from "../dom.js";
+import {ask, createWorkerQueue} from "../draws.js";
+import {show} from "../explain.js";
+import type {Background, LivePlan} from "../live-plan.js";
+import {changeButton} from "../scenario.js";
+import {number, scrolling} from "../table.js";
+import {today} from "../today.js";
+
+type Forecasts = Background<ByMethod<Forecast>> | undefined;
+
+const queue = createWorkerQueue();
+
+/** Forecasts a scenario with both sizing methods, in a worker. */
+export async function forecastBothMethods(input: ScenarioInput): Promise<ByMethod<Forecast>> {
+  const forecast = (basis: "guide" | "demand") =>
+    ask(queue, basis, {...input, basis}, {about: "forecast", today: today()});
+  const [guide, calculated] = await Promise.all([forecast("guide"), forecast("demand")]);
+  return {guide, calculated};
+}
+
+export function guideComparison(live: LivePlan, evidence: readonly Evidence[], forecasts: Forecasts): HTMLElement {
+  const comparison = compareWithGuide(live.input, live.catalog, evidence);
+  for (const method of sizingMethods) show(comparison[method].plan, live.catalog, method);
+
+  const [result, ...details] = comparison.summary;
+  return el(
+    "div",
+    "guide-comparison",
+    el("p", "", el("b", "", result), " ", details.join(" ")),
+    keyFigures(comparison, live, forecasts),
+    mismatchNote(comparison),
+    comparisonTable(comparison)
+  );
+}
+
+function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Forecasts): HTMLElement {
+  const {currency} = live;
+  const money = (amount: number) => formatAmount(amount, currency);
+  const figure = (name: string, render: (method: SizingMethod) => Child) => {
+    const values = sizingMethods.map((method) =>
+      el("dd", {"data-plan": method}, el("small", "", methodName(method, comparison)), el("b", "", render(method)))
+    );
+    return el("div", "", el("dt", "", name), values);
+  };
+  const total = (key: keyof BomTotals, path: string, format?: typeof money) => (method: SizingMethod) =>
+    number(comparison[method].totals[key], path, format);
+
+  // Only the forecast knows the servers that the first order adds for growth.
+  const upfront = figure("Upfront (CapEx)", (method) => {
+    const {addedPurchase} = forecasts?.value[method] ?? {};
+    return money(sumLines(buildBom(comparison[method].plan, {currency, addedPurchase}).lines).upfront);
+  });
+  const months = forecasts?.value.calculated.money?.months;
+  const tco = figure(months ? tcoLabel(months) : "TCO", (method) => {
+    const usd = forecasts?.value[method].money?.tco;
+    return usd === undefined ? "…" : formatMoney(usd, currency);
+  });
+
+  const isCurrent = forecasts?.input === live.input;
+  return el(
+    "dl",
+    "key-figures",
+    figure("vCPU required today", total("vcpu", "bought.totals.vcpu.plan")),
+    deferred(upfront, isCurrent),
+    figure("Monthly (OpEx)", total("monthly", "cost.eachMonth.plan", money)),
+    figure("Amortized monthly", total("amortized", "cost.month.plan", money)),
+    deferred(tco, isCurrent)
+  );
+}
+
+function methodName(method: SizingMethod, {scaleTier}: GuideComparison): string {
+  return method === "guide" ? `Guide (${scaleTier})` : "Calculated";
+}
+
+function mismatchNote({mismatches, matchingChanges}: GuideComparison): HTMLElement {
+  if (!mismatches.length)
+    return el(
+      "p",
+      "",
+      el("b", "", "Like for like. "),
+      "Both designs have the same capabilities and stay within all limits."
+    );
+
+  const items = mismatches.map(({text}) => el("li", "", text));
+  const match =
+    Object.keys(matchingChanges).length > 0 &&
+    changeButton("Match the guide's components", matchingChanges, "The plan now has the guide's components.");
+  return el("div", "caveats", el("div", "", el("b", "", "Not like for like"), el("ul", "", items)), match);
+}
+
+function comparisonTable(comparison: GuideComparison): HTMLElement {
+  const names = sizingMethods.map((method) => methodName(method, comparison));
+  const head = el(
+    "tr",
+    "",
+    ["BOM tier", ...names].map((name) => el("th", {scope: "col"}, name)),
+    ["Guide monthly", "Calculated monthly"].map((name) => el("th", {scope: "col", class: "numeric"}, name)),
+    el("th", {scope: "col"}, "Why they differ")
+  );
+  const rows = comparison.rows.map((row) => tierRow(row, comparison));
+  const caption = "The guide's design and the calculated sizing, by BOM tier";
+  const table = el(
+    "table",
+    "",
+    el("caption", "visually-hidden", caption),
+    el("thead", "", head),
+    el("tbody", "", clusterCountRow(comparison), rows),
+    el("tfoot", "", totalRow(comparison))
+  );
+  return scrolling(el("div", {class: "table", id: "beside", role: "region", "aria-label": caption}, table));
+}
+
+interface RowContents {
+  readonly name: Child;
+  readonly sizing: (method: SizingMethod) => Child;
+  readonly cost: (method: SizingMethod) => Child;
+  readonly reasons: readonly Reason[];
+}
+
+function tableRow({name, sizing, cost, reasons}: RowContents, comparison: GuideComparison): HTMLElement {
+  const sizingCells = sizingMethods.map((method) =>
+    el("td", {"data-plan": method, "data-label": methodName(method, comparison)}, sizing(method))
+  );
+  const costCells = sizingMethods.map((method) => el("td", {class: "numeric", "data-plan": method}, cost(method)));
+  const why = reasons.map(({text, evidenceId}) => [evidenceId ? el("a", {href: `#${evidenceId}`}, text) : text, " "]);
+  return el("tr", "", el("th", {scope: "row"}, name), sizingCells, costCells, el("td", "why", why));
+}
+
+function clusterCountRow(comparison: GuideComparison): HTMLElement {
+  const sizing = (method: SizingMethod) => {
+    const {management, demand} = comparison[method].plan;
+    const each = Math.max(...demand.managementClusters.map(({clusters}) => clusters));
+    const load = management.clusters > 1 && el("small", "", `Up to ${formatCount(each, "clusters")} each`);
+    return [number(management.clusters, "management.clusters"), load];
+  };
+  const reasons = comparison.clusterCountReasons;
+  return tableRow({name: "Management clusters", sizing, cost: () => "", reasons}, comparison);
+}
+
+function tierRow(row: ComparisonRow, comparison: GuideComparison): HTMLElement {
+  const money = (amount: number) => formatAmount(amount, comparison.guide.bom.currency);
+  const sizing = (method: SizingMethod) => {
+    const group = row[method];
+    return row.tier && (group ? describeHardware(group) : el("span", "absent", "None"));
+  };
+  const cost = (method: SizingMethod) => {
+    const group = row[method];
+    if (!group) return "";
+    return group.condition
+      ? number(group.monthly, `cost.byLine.${group.condition}.eachMonth.plan`, money)
+      : money(group.monthly);
+  };
+  const name = [row.tier && el("i", `swatch tier-${row.tier}`), row.name];
+  return tableRow({name, sizing, cost, reasons: row.reasons}, comparison);
+}
+
+function describeHardware({vcpu, memoryGiB, lines, condition}: BomGroup): Child {
+  const sizes = describeSizes(lines);
+  if (!vcpu) return sizes.join(", ");
+  return [compute({vcpu, memoryGiB}, condition), sizes.map((size) => el("small", "", size))];
+}
+
+function compute({vcpu, memoryGiB}: Pick<BomTotals, "vcpu" | "memoryGiB">, condition: string): Child {
+  return [
+    number(vcpu, `bought.${condition}.vcpu.plan`),
+    " vCPU, ",
+    number(memoryGiB, `bought.${condition}.memoryGiB.plan`),
+    " GiB"
+  ];
+}
+
+function totalRow(comparison: GuideComparison): HTMLElement {
+  const money = (amount: number) => formatAmount(amount, comparison.guide.bom.currency);
+  const sizing = (method: SizingMethod) => {
+    const {totals} = comparison[method];
+    return [compute(totals, "totals"), el("small", "", `${formatNumber(totals.vms)} VMs`)];
+  };
+  const cost = (method: SizingMethod) => number(comparison[method].totals.monthly, "cost.eachMonth.plan", money);
+  return tableRow({name: "Required today", sizing, cost, reasons: []}, comparison);
+}

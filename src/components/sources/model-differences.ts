@@ -1,0 +1,74 @@
+/** Lists where the model departs from its source documents, and the sizing of the guide that it does not use. */
+
+import type {auditTotals} from "../../lib/catalog/stated-totals.js";
+import type {Catalog, Reference} from "../../lib/catalog/tables.js";
+import {tierName} from "../../lib/text/format.js";
+import {el} from "../dom.js";
+import type {LivePlan} from "../live-plan.js";
+import {number, table} from "../table.js";
+import {sourceLinks} from "./source-list.js";
+
+const resourceNames: Readonly<Record<string, string>> = {
+  nodes: "Nodes",
+  vcpu: "vCPU",
+  memoryGiB: "RAM (GiB)",
+  storageGB: "Disk (GB)"
+};
+
+const guideTableNames: Readonly<Record<string, string>> = {
+  xl: "XL, one region",
+  "xl-three-regions": "XL, three regions"
+};
+
+export function differenceTable({corrections}: Reference, catalog: Catalog): HTMLElement {
+  const rows = corrections.map(({title, stated, used, evidence, sources}) => ({
+    Topic: title,
+    "The source says": el("div", "", stated, sourceLinks(sources, catalog)),
+    "Headroom uses": linkRelatedEntries(used),
+    Evidence: linkRelatedEntries(evidence)
+  }));
+  const ids = corrections.map(({id}) => id);
+  return table("Source statements and what Headroom uses instead", rows, {few: 8, ids});
+}
+
+function linkRelatedEntries(text: string): HTMLElement {
+  // Splitting at "(see ID)" leaves the referenced ids at the odd indexes.
+  const parts = text
+    .split(/\(see ([a-z0-9-]+)\)/)
+    .map((part, index) => (index % 2 ? ["(see the ", el("a", {href: `#${part}`}, "related entry"), ")"] : part));
+  return el("span", "", parts);
+}
+
+export function statedTotalTable(totals: ReturnType<typeof auditTotals>): HTMLElement {
+  const rows = totals
+    .filter(({differs}) => differs)
+    .map((total) => ({
+      "Scale tier": guideTableNames[total.table] ?? tierName(total.table),
+      Resource: resourceNames[total.quantity],
+      "Stated total": total.printed,
+      "Row sum (low)": number(total.low, `stated.${total.id}.low`),
+      "Row sum (high)": number(total.high, `stated.${total.id}.high`)
+    }));
+  return table("Where the guide's stated total differs from its rows, Headroom uses the sum of the rows", rows, {
+    few: 8
+  });
+}
+
+/** Shows what the Cluster API scaling document recommends for the plan's largest management cluster. */
+export function secondGuideTable({plan, catalog}: LivePlan): HTMLElement {
+  const {etcd, apiServer, source} = plan.ladder.largest;
+  const row = (name: string, value: number, path: string) => ({
+    Resource: name,
+    Recommended: number(value, `ladder.largest.${path}`)
+  });
+  const rows = [
+    row("etcd members", etcd.count, "etcd.count"),
+    row("vCPU per etcd member", etcd.vcpu, "etcd.vcpu"),
+    row("RAM per etcd member (GiB)", etcd.memoryGiB, "etcd.memoryGiB"),
+    row("API servers", apiServer.count, "apiServer.count"),
+    row("vCPU per API server", apiServer.vcpu, "apiServer.vcpu"),
+    row("RAM per API server (GiB)", apiServer.memoryGiB, "apiServer.memoryGiB")
+  ];
+  const title = catalog.sources.find(({id}) => id === source)?.title;
+  return table(`For reference: one management cluster as sized by “${title}”`, rows);
+}

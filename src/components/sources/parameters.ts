@@ -1,0 +1,37 @@
+/** Shows the model's parameters, and whether a plan stays within the sizes at which they were measured. */
+
+import {sort} from "d3-array";
+import {measuredRanges} from "../../lib/sizing/demand.js";
+import {formatCount, formatExact, formatShort} from "../../lib/text/format.js";
+import {deferred, el} from "../dom.js";
+import type {LivePlan} from "../live-plan.js";
+import {number, table} from "../table.js";
+import {sourceLinks} from "./source-list.js";
+
+export function testedRangeSummary({plan, catalog}: LivePlan): HTMLElement {
+  const ranges = measuredRanges(plan, catalog);
+  const exceeded = ranges.filter(({beyond}) => beyond).length;
+  const tested = ranges.filter(({here}) => here).length;
+  const link = (count: number) => el("a", {href: "#constants"}, formatCount(count, "parameters"));
+
+  if (exceeded) return el("span", "", "This plan exceeds the tested range for ", link(exceeded), ".");
+  const untested = `. The other ${ranges.length - tested} have no tested fleet size.`;
+  return el("span", "", "This plan is within the tested range for ", link(tested), untested);
+}
+
+export function parameterTable({plan, catalog}: LivePlan): HTMLElement {
+  const ranges = sort(measuredRanges(plan, catalog), ({beyond}) => !beyond);
+  const rows = ranges.map(({constant, here, beyond}) => ({
+    Parameter: constant.label,
+    Low: formatExact(constant.low),
+    Likely: formatExact(constant.likely),
+    High: formatExact(constant.high),
+    Unit: constant.unit,
+    "Tested range": constant.measuredRange || "Not specified",
+    "This plan": here ? number(here.value, here.path, formatShort) : "–",
+    Status: here ? (beyond ? "Above range" : "Within range") : "–",
+    Source: sourceLinks([constant.source], catalog)
+  }));
+  const ids = ranges.map(({constant}) => constant.id);
+  return deferred(table("Model parameters and the sizes at which they were measured", rows, {ids}));
+}

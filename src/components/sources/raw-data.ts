@@ -1,0 +1,46 @@
+/** Lets the user browse every data table of the model. */
+
+import {sort} from "d3-array";
+import type {Catalog, OperationsPage, Reference} from "../../lib/catalog/tables.js";
+import {formatCount, formatExact} from "../../lib/text/format.js";
+import {labelColumn, labelTable} from "../data-labels.js";
+import {el} from "../dom.js";
+import {table} from "../table.js";
+import {sourceLinks} from "./source-list.js";
+
+const FIRST_TABLE = "tiers";
+const sourceColumns = ["source", "sources", "evidenceSources"];
+
+export function rawDataBrowser(catalog: Catalog, reference: Reference, operations: OperationsPage): HTMLElement {
+  const entries = Object.entries({...catalog, ...reference, ...operations});
+  const tables = new Map(
+    entries.flatMap(([name, rows]): [string, object[]][] => (Array.isArray(rows) && rows.length ? [[name, rows]] : []))
+  );
+  const names = sort(tables.keys(), (name) => labelTable(name).toLowerCase());
+  const options = names.map((name) => new Option(labelTable(name), name, false, name === FIRST_TABLE));
+  const select = el("select", "", options);
+  const place = el("div", "");
+
+  function render(): void {
+    const rows = (tables.get(select.value) ?? []).map((row) => formatRow(row, catalog));
+    place.replaceChildren(table(`${labelTable(select.value)} (${formatCount(rows.length, "rows")})`, rows, {few: 30}));
+  }
+
+  select.addEventListener("change", render);
+  render();
+  return el("div", "", el("p", "", el("label", "row", "Table", select)), place);
+}
+
+function formatRow(row: object, catalog: Catalog): Record<string, Node | string> {
+  const cells = Object.entries(row).map(([column, value]) => [labelColumn(column), formatCell(column, value, catalog)]);
+  return Object.fromEntries(cells);
+}
+
+function formatCell(column: string, value: unknown, catalog: Catalog): Node | string {
+  if (value === null || value === "") return "–";
+  if (sourceColumns.includes(column)) return sourceLinks([value].flat().map(String), catalog);
+  if (typeof value === "number") return formatExact(value);
+  if (typeof value === "boolean") return value ? "Yes" : "No";
+  if (Array.isArray(value)) return value.join(", ");
+  return typeof value === "object" ? JSON.stringify(value) : String(value);
+}

@@ -1,0 +1,167 @@
+/** Compares the guide's design for a fleet with its calculated sizing, BOM tier by BOM tier. */
+
+import {sum} from "d3-array";
+import {type Bom, buildBom, type TierId, tierName} from "../bom/bom.js";
+import {type BomGroup, type BomTotals, groupBom, sumLines} from "../bom/groups.js";
+import {describeSwitch, optionalTierIds} from "../bom/switches.js";
+import type {Catalog} from "../catalog/tables.js";
+import {tierGroups} from "../catalog/vocabulary.js";
+import {hardwareOf, type Plan, plan} from "../plan/plan.js";
+import type {ScenarioInput} from "../scenario/fields.js";
+import {limitUsed} from "../sizing/limits.js";
+import {displayCurrency, formatAmount} from "../text/currency.js";
+import {formatList, formatNumber, formatPercent, tierName as scaleTierName} from "../text/format.js";
+import type {Evidence} from "../verify/evidence.js";
+import {countEtcdMembers, explainClusterCount, explainTier, isCapability, type Reason} from "./guide-reasons.js";
+
+export const sizingMethods = ["guide", "calculated"] as const;
+export type SizingMethod = (typeof sizingMethods)[number];
+export type ByMethod<Value> = Readonly<Record<SizingMethod, Value>>;
+
+export interface Design {
+  readonly input: ScenarioInput;
+  readonly plan: Plan;
+  readonly bom: Bom;
+  readonly totals: BomTotals;
+}
+
+/** One BOM tier, or one cost that belongs to no tier. A side is `undefined` if that design does not have it. */
+export interface ComparisonRow extends ByMethod<BomGroup | undefined> {
+  readonly name: string;
+  readonly tier: TierId | undefined;
+  readonly reasons: readonly Reason[];
+}
+
+/** A difference in what the two designs deliver, which keeps the comparison from being like for like. */
+export interface Mismatch {
+  readonly kind: "components" | "etcd-members" | "limit" | "platform";
+  readonly text: string;
+}
+
+export interface GuideComparison extends ByMethod<Design> {
+  /** The name of the fleet's scale tier, such as "XL". */
+  readonly scaleTier: string;
+  /** The result in two or three sentences. */
+  readonly summary: readonly string[];
+  readonly clusterCountReasons: readonly Reason[];
+  readonly rows: readonly ComparisonRow[];
+  readonly mismatches: readonly Mismatch[];
+  /** The settings that give the calculated sizing the guide's components and etcd members; empty if it has them. */
+  readonly matchingChanges: ScenarioInput;
+}
+
+/**
+ * Sizes a scenario both ways, whichever method it selects. All other settings apply to both designs.
+ *
+ * @param evidence the measurements that the reasons may cite
+ */
+export function compareWithGuide(
+  input: ScenarioInput,
+  catalog: Catalog,
+  evidence: readonly Evidence[] = []
+): GuideComparison {
+  const designs = {
+    guide: buildDesign({...input, basis: "guide"}, catalog),
+    calculated: buildDesign({...input, basis: "demand"}, catalog)
+  };
+  const scaleTier = scaleTierName(designs.guide.plan.tier.id);
+
+  const rows = pairGroups(designs).map((row) => ({...row, reasons: explainTier(row, designs, evidence)}));
+  return {
+    ...designs,
+    scaleTier,
+    summary: summarize(scaleTier, designs, rows),
+    clusterCountReasons: explainClusterCount(designs, catalog),
+    rows,
+    mismatches: findMismatches(designs, rows),
+    matchingChanges: findMatchingChanges(designs, rows)
+  };
+}
+
+function buildDesign(input: ScenarioInput, catalog: Catalog): Design {
+  const planned = plan(input, catalog);
+  const bom = buildBom(planned, {currency: displayCurrency(input)});
+  return {input, plan: planned, bom, totals: sumLines(bom.lines)};
+}
+
+function pairGroups(designs: ByMethod<Design>): Omit<ComparisonRow, "reasons">[] {
+  const guideGroups = groupBom(designs.guide.bom, "tier");
+  const calculatedGroups = groupBom(designs.calculated.bom, "tier");
+  const keys = new Set([...tierGroups.map(({id}) => id), ...[...guideGroups, ...calculatedGroups].map(({key}) => key)]);
+
+  return [...keys].flatMap((key) => {
+    const guide = guideGroups.find((group) => group.key === key);
+    const calculated = calculatedGroups.find((group) => group.key === key);
+    const either = guide ?? calculated;
+    return either ? {name: either.name, tier: either.tier, guide, calculated} : [];
+  });
+}
+
+function summarize(scaleTier: string, {guide, calculated}: ByMethod<Design>, rows: readonly ComparisonRow[]): string[] {
+  const ratio = guide.totals.vcpu / calculated.totals.vcpu;
+  const share = ratio < 1 ? `${formatPercent(ratio)} of` : `${formatNumber(Number(ratio.toFixed(1)))}×`;
+  const sentences = [`The guide's ${scaleTier} design has ${share} the vCPU of the calculated sizing.`];
+  if (ratio <= 1) return [...sentences, "The guide's sizes are fixed for each scale tier and do not follow the load."];
+
+  const gapOf = (row: ComparisonRow) => (row.guide?.vcpu ?? 0) - (row.calculated?.vcpu ?? 0);
+  const [largest] = rows.toSorted((a, b) => gapOf(b) - gapOf(a));
+  const cause = "The guide's sizes are fixed for each scale tier, and the calculated sizes follow the load.";
+  if (largest) sentences.push(`${cause} The largest gap is ${formatNumber(gapOf(largest))} vCPU, in ${largest.name}.`);
+
+  const highVcpu = hardwareOf(calculated.plan).vcpu.high;
+  const relation = highVcpu < guide.totals.vcpu ? "still less than" : "no less than";
+  sentences.push(
+    `With every load estimate at the top of its range, the calculated sizing grows to ${formatNumber(highVcpu)} vCPU, ` +
+      `which is ${relation} the guide's ${formatNumber(guide.totals.vcpu)}.`
+  );
+  return sentences;
+}
+
+function findMismatches(designs: ByMethod<Design>, rows: readonly ComparisonRow[]): Mismatch[] {
+  const {guide, calculated} = designs;
+  const mismatches: Mismatch[] = [];
+
+  for (const method of sizingMethods) {
+    const subject = method === "guide" ? "the guide's design" : "the calculated sizing";
+    const only = rows.filter(
+      (row) => row[method] && !(row.guide && row.calculated) && row.tier && isCapability(row.tier)
+    );
+    if (!only.length) continue;
+    const names = formatList(only.map(({tier}) => tierName(tier as TierId)));
+    const monthly = sum(only, (row) => row[method]?.monthly);
+    const cost = monthly ? ` (${formatAmount(monthly, guide.bom.currency)}/month)` : "";
+    mismatches.push({kind: "components", text: `Only ${subject} includes ${names}${cost}.`});
+  }
+
+  const guideMembers = countEtcdMembers(guide);
+  const calculatedMembers = countEtcdMembers(calculated);
+  if (guideMembers !== calculatedMembers)
+    mismatches.push({
+      kind: "etcd-members",
+      text: `The guide's design has ${guideMembers} etcd members per management cluster, and the calculated sizing has ${calculatedMembers}.`
+    });
+
+  for (const method of sizingMethods) {
+    const subject = method === "guide" ? "The guide's design" : "The calculated sizing";
+    const exceeded = designs[method].plan.limits.find(({status}) => status === "over");
+    if (exceeded) mismatches.push({kind: "limit", text: `${subject} exceeds a limit: ${limitUsed(exceeded)}.`});
+  }
+
+  const {platform} = calculated.plan;
+  if (platform && !platform.id.startsWith("nkp"))
+    mismatches.push({
+      kind: "platform",
+      text: `The guide is written for NKP. This plan's platform is ${platform.name}.`
+    });
+  return mismatches;
+}
+
+function findMatchingChanges({guide, calculated}: ByMethod<Design>, rows: readonly ComparisonRow[]): ScenarioInput {
+  const missing = optionalTierIds.filter((id) => rows.some((row) => row.tier === id && row.guide && !row.calculated));
+  const switches = missing.map((id) => describeSwitch(id, calculated.plan, calculated.bom));
+  const changes = switches.flatMap(({changes, lockedBecause}) => (lockedBecause ? [] : Object.entries(changes)));
+
+  const members = countEtcdMembers(guide);
+  const canMatchMembers = members !== countEtcdMembers(calculated) && (members === 3 || members === 5);
+  return {...Object.fromEntries(changes), ...(canMatchMembers && {etcdMembers: members})};
+}

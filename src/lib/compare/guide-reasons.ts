@@ -1,0 +1,170 @@
+/** Explains why the guide's design and the calculated sizing differ. Every reason is derived from the two plans. */
+
+import {greatest, max, sum} from "d3-array";
+import type {TierId} from "../bom/bom.js";
+import type {BomGroup} from "../bom/groups.js";
+import type {Catalog} from "../catalog/tables.js";
+import {ruleRow} from "../model/rows.js";
+import {isRunByCloud, type Plan} from "../plan/plan.js";
+import {describeConstraint} from "../plan/summary.js";
+import {isBeyondLarge} from "../sizing/guide.js";
+import {formatCount, formatList, formatNumber, formatPercent, formatShort} from "../text/format.js";
+import type {Evidence} from "../verify/evidence.js";
+import type {ByMethod, ComparisonRow, Design} from "./guide-comparison.js";
+
+export interface Reason {
+  readonly kind: "count" | "scope" | "placement" | "redundancy" | "load" | "measurement" | "estimate";
+  readonly text: string;
+  /** The id of the measurement that the reason cites. */
+  readonly evidenceId?: string;
+}
+
+type Designs = ByMethod<Design>;
+type PlatformPart = NonNullable<Plan["platform"]>["parts"][number];
+
+/** What a design lacks without each of these tiers. Without any other tier, its pods run on other nodes. */
+const capabilities: Readonly<Partial<Record<TierId, string>>> = {
+  "hosted-control-planes": "nodes for hosted control planes",
+  fleet: "fleet controller",
+  thanos: "fleet-wide metrics",
+  "object-storage": "long-term metrics storage"
+};
+
+export const isCapability = (tier: TierId): boolean => tier in capabilities;
+
+/** Returns the etcd members of the largest management cluster, or 0 if a cloud provider runs etcd. */
+export function countEtcdMembers({plan}: Design): number {
+  const lines = plan.bill.filter((line) => line.hostsEtcd && line.managementCluster && !isRunByCloud(line, plan));
+  return max(lines, ({nodes}) => nodes.plan) ?? 0;
+}
+
+export function explainClusterCount({guide, calculated}: Designs, catalog: Catalog): Reason[] {
+  const reason = (text: string): Reason => ({kind: "count", text});
+  if (guide.plan.scenario.managementClusters !== "auto") return [reason("Your settings fix the count for both.")];
+  if (guide.plan.management.clusters === calculated.plan.management.clusters) return [reason("The count is the same.")];
+
+  const {id} = guide.plan.tier;
+  const rule = (name: string) => formatNumber(ruleRow(catalog, `${name}-per-management-cluster`).value);
+  const guideRule = isBeyondLarge(id)
+    ? `The guide puts up to ${rule(`${id}-clusters`)} clusters and ${rule("xl-machines")} machines on each.`
+    : "The guide sets the count by scale tier.";
+  const constraint = describeConstraint(calculated.plan);
+  return [reason(`${guideRule} Calculated sizing checks each limit. ${constraint}`.trim())];
+}
+
+export function explainTier(
+  row: Omit<ComparisonRow, "reasons">,
+  designs: Designs,
+  evidence: readonly Evidence[]
+): Reason[] {
+  const {tier, guide, calculated} = row;
+  if (!tier) return [];
+  if ([guide, calculated].every((group) => !group || group.lines.every(({item}) => item === "Managed service")))
+    return [{kind: "placement", text: "The cloud provider runs this tier for a fee per management cluster."}];
+
+  const reasons = [
+    guide && calculated ? explainRedundancy(guide, calculated, designs) : explainAbsence(tier, !guide, designs),
+    calculated &&
+      (isCapability(tier) ? explainGlobalTier(tier, guide, designs) : explainLoad(calculated, guide, designs)),
+    calculated && citeEvidence(tier, designs.calculated.plan, evidence)
+  ];
+  return reasons.filter((reason) => reason !== undefined);
+}
+
+function explainAbsence(tier: TierId, isMissingFromGuide: boolean, designs: Designs): Reason {
+  const subject = isMissingFromGuide ? "The guide's design" : "The calculated sizing";
+  const capability = capabilities[tier];
+  if (capability) return {kind: "scope", text: `${subject} has no ${capability}.`};
+
+  const {lines} = (isMissingFromGuide ? designs.guide : designs.calculated).bom;
+  const placement = (text: string): Reason => ({kind: "placement", text: `${subject} ${text}.`});
+  if (tier === "etcd") return placement("runs etcd on the control plane nodes");
+  if (tier === "observability" && lines.some(({role}) => role === "prometheus"))
+    return placement("counts Prometheus under Thanos");
+  if (tier === "platform" && isMissingFromGuide) return placement("has no separate workers for the platform");
+
+  const pods = {observability: "Prometheus", controllers: "the controllers"}[tier as string] ?? "the platform";
+  const hasPlatformWorkers = lines.some((line) => line.tier === "platform");
+  return placement(`runs ${pods} on ${hasPlatformWorkers ? "the platform workers" : "its other nodes"}`);
+}
+
+function explainRedundancy(guide: BomGroup, calculated: BomGroup, designs: Designs): Reason | undefined {
+  if (guide.tier !== "control-plane" && guide.tier !== "etcd") return undefined;
+  const nodesOf = ({lines}: BomGroup) => max(lines, ({quantity}) => quantity) ?? 0;
+  const guideNodes = nodesOf(guide);
+  const calculatedNodes = nodesOf(calculated);
+  if (guideNodes === calculatedNodes) return undefined;
+
+  const tolerated = (members: number) => Math.floor((members - 1) / 2);
+  const text =
+    guide.tier === "etcd" && countEtcdMembers(designs.guide) === guideNodes
+      ? `The guide's ${guideNodes} members tolerate ${formatCount(tolerated(guideNodes), "failures")}, ` +
+        `and the calculated ${calculatedNodes} tolerate ${tolerated(calculatedNodes)}.`
+      : `The guide has ${guideNodes} nodes per management cluster, and the calculated sizing has ${calculatedNodes} (N+1).`;
+  return {kind: "redundancy", text};
+}
+
+/** States what the calculated sizing runs on a tier, and how much of the guide's nodes that would use. */
+function explainLoad(calculated: BomGroup, guide: BomGroup | undefined, designs: Designs): Reason | undefined {
+  const {platform} = designs.calculated.plan;
+  const parts = platform?.parts.filter(({role}) => calculated.lines.some((line) => line.role === role)) ?? [];
+  if (!platform || !parts.length) return undefined;
+
+  const cores = sum(parts, ({vcpu}) => vcpu.plan);
+  const memoryGiB = sum(parts, ({memoryGiB}) => memoryGiB.plan);
+  const names = formatList([...new Set(parts.map((part) => namePart(part, platform.name)))]);
+  const load = `The calculated load of ${names} is ${formatShort(cores)} cores and ${formatShort(memoryGiB)} GiB`;
+  if (!guide?.vcpu) return {kind: "load", text: `${load}.`};
+
+  const share = `${formatPercent(cores / guide.vcpu)} of the guide's vCPU and ${formatPercent(memoryGiB / guide.memoryGiB)} of its RAM`;
+  return {kind: "load", text: `${load}, which is ${share}.`};
+}
+
+function namePart({id, group}: PlatformPart, platformName: string): string {
+  if (group === "control-plane") return id === "etcd" ? "etcd" : "the Kubernetes control plane";
+  if (group === "cluster-api") return "the Cluster API controllers";
+  return group === "monitoring" ? "Prometheus" : platformName;
+}
+
+function explainGlobalTier(tier: TierId, guide: BomGroup | undefined, {calculated}: Designs): Reason | undefined {
+  const {demand, scenario} = calculated.plan;
+  const series = `an estimated ${formatShort(demand.fleet.series.likely / 1e6)} million series`;
+  const estimate = (text: string): Reason => ({kind: "estimate", text});
+
+  if (tier === "fleet")
+    return estimate("Calculated sizing uses the smallest standard nodes. This is an estimate, with no benchmark.");
+  if (tier === "thanos") {
+    const hasPrometheus = guide?.lines.some(({role}) => role === "prometheus");
+    const scope = hasPrometheus ? "The guide's figure includes a Prometheus for each management cluster. " : "";
+    return estimate(`${scope}Calculated sizing is based on ${series}.`);
+  }
+  if (tier === "object-storage")
+    return estimate(`Calculated sizing retains ${series} for ${formatCount(scenario.objectRetentionDays, "days")}.`);
+  return undefined;
+}
+
+/** For each tier, the benchmark that matters most and the ids of its measurements. */
+const benchmarks: Readonly<Partial<Record<TierId, {readonly subject: string; readonly ids: RegExp}>>> = {
+  "control-plane": {subject: "one API server", ids: /^capi-rest-.*-api-server-memory$/},
+  etcd: {subject: "one etcd member", ids: /^capi-rest-.*-etcd-memory$/},
+  controllers: {subject: "the core controller", ids: /^capi-rest-.*-core-peak-memory$/},
+  observability: {subject: "Prometheus", ids: /^prometheus-load-.*-memory$/}
+};
+
+/** Cites the highest memory use that was measured for a tier, or says that the tier has no benchmark. */
+function citeEvidence(tier: TierId, {platform}: Plan, evidence: readonly Evidence[]): Reason | undefined {
+  if (tier === "platform" && platform) {
+    const minimum = platform.minimum
+      ? ` The vendor's minimum is ${formatNumber(platform.minimum.vcpu)} vCPU for a whole management cluster.`
+      : "";
+    return {kind: "estimate", text: `How the platform's load grows with the fleet is an estimate.${minimum}`};
+  }
+
+  const benchmark = benchmarks[tier];
+  const candidates = evidence.filter(({id}) => benchmark?.ids.test(id));
+  const highest = greatest(candidates, ({measured}) => measured);
+  if (!benchmark || !highest) return undefined;
+  const memoryGB = highest.unit === "MB" ? highest.measured / 1_000 : highest.measured;
+  const text = `Measured: ${benchmark.subject} used ${formatShort(memoryGB)} GB with ${highest.at}.`;
+  return {kind: "measurement", text, evidenceId: highest.id};
+}
