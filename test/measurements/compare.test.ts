@@ -62,7 +62,7 @@ test("compare(catalog, reference) has the ratio of API server memory to database
   expect(comparisonOf("acm-hub-3619-api-memory").likely).toBeCloseTo((2.4 * 6.2) / (1.2 * 1.5), 9);
 });
 
-const capi = rows.filter(({system}) => system === "Cluster API, measured here");
+const capi = rows.filter(({system}) => system === "Cluster API benchmark");
 
 test("compare(catalog, reference) has every measured figure of a real Cluster API within low to high", () => {
   expect(capi.length).toBeGreaterThan(50);
@@ -97,7 +97,7 @@ test("compare(catalog, reference) takes the rate of writes of a run's own wave, 
     for (const figure of ["api-server-memory", "etcd-database"])
       expect(comparisonOf(`capi-rest-${size}-${figure}`)).toMatchObject({within: true, checks: "checked"});
   }
-  expect(comparisonOf("capi-rest-5x8-etcd-database").note).toContain("9 writes a second");
+  expect(comparisonOf("capi-rest-5x8-etcd-database").note).toContain("9 writes per second");
   expect(comparisonOf("capi-rest-10x13-etcd-database").note).toBe("");
 });
 
@@ -189,10 +189,10 @@ test("tallySentence(rows) counts checks within their range, and neither fitted n
     {checks: "shown", within: null}
   ] as const;
   expect(tallySentence(rows, catalog)).toBe(
-    "1 of 2 measured figures are within the model's range. 1 more were used to fit constants, and 1 are only shown. 1 check has no range."
+    "1 of 2 measurements fall within the model's predicted range. Another 1 were used to calibrate parameters, and 1 are for reference only. 1 validation check has no predicted range."
   );
 });
 
 test("errorText(percent) has a digit more below 10 %", () => {
-  expect([12.4, -0.44, 0, -10].map(errorText)).toEqual(["+12 %", "−0.4 %", "0 %", "−10 %"]);
+  expect([12.4, -0.44, 0, -10].map(errorText)).toEqual(["+12%", "−0.4%", "0%", "−10%"]);
 });

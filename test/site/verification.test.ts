@@ -1,11 +1,20 @@
-import {writeFileSync} from "node:fs";
+import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
+import type {Page} from "playwright-core";
 import {expect, test} from "vitest";
+import {formatLink} from "../../src/lib/scenario/link.js";
+import {openingScenario} from "../../src/lib/scenario/scale-tiers.js";
 import {concurrentJob, fioFile, fioJob} from "../lib/verify/fio-results.js";
+import {catalog} from "../library.js";
 import {lines, lookOn, written} from "../own-cluster.js";
 import {folderOfTest} from "../temporary.js";
 import {headlineOf, visit} from "./browser.js";
-import {open} from "./settled.js";
+import {open, reload} from "./settled.js";
+
+function loadSnapshot(page: Page, text: string): Promise<void> {
+  const file = {name: "headroom-cluster.txt", mimeType: "text/plain", buffer: Buffer.from(text)};
+  return page.locator("#own-files").setInputFiles(file);
+}
 
 test("a running cluster is judged from its file, and every other page then plans for it", async () => {
   const {page, problems} = await visit("pages/verification");
@@ -18,19 +27,19 @@ test("a running cluster is judged from its file, and every other page then plans
   expect(await page.locator(".scenario").isVisible()).toBe(false);
   await drop("headroom-cluster.txt", written(lines));
   await page.locator(".scenario").waitFor();
-  await expect.poll(() => headlineOf(page)).toMatch(/^Your 7 nodes are (big enough|too small)/);
-  expect(await page.locator(".steps pre").allTextContents()).toContainEqual(
-    expect.stringContaining("--quota-backend-bytes=8589934592")
-  );
+  await expect.poll(() => headlineOf(page)).toMatch(/^Your 7 nodes are (large enough|too small)/);
+  await expect
+    .poll(() => page.locator(".steps pre").allTextContents())
+    .toContainEqual(expect.stringContaining("--quota-backend-bytes=8589934592"));
   await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
   expect(new URL(page.url()).searchParams.get("measured")).toContain("etcdDbMB");
   const healthy = lines.map((line) => line.replace("2147483648", "8589934592").replace("1.5e+09", "3e+08"));
   await drop("headroom-cluster.txt", written(healthy));
-  await expect.poll(() => page.locator(".steps").textContent()).not.toContain("etcd's database takes");
+  await expect.poll(() => page.locator(".steps").textContent()).not.toContain("The etcd database is at");
   await drop("fio.json", fioFile(fioJob({iops: 90, sync: {50: 4, 99: 31}}), concurrentJob));
   await expect.poll(() => page.locator("td", {hasText: "31 ms"}).count()).toBe(1);
   await drop("notes.txt", "nothing of use");
-  await expect.poll(() => page.locator(".drop [role=status]").textContent()).toMatch(/notes.txt is left out/);
+  await expect.poll(() => page.locator(".drop [role=status]").textContent()).toMatch(/notes.txt was skipped/);
   expect(await headlineOf(page)).toMatch(/^Your 7 nodes/);
   await drop("headroom-cluster.txt", written(healthy.filter((line) => !/^(database|api-server)/.test(line))));
   await expect.poll(() => new URL(page.url()).searchParams.has("measured")).toBe(false); // of the file before
@@ -38,26 +47,25 @@ test("a running cluster is judged from its file, and every other page then plans
   await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
   await page.getByRole("textbox", {name: "Workload clusters"}).fill("900");
   await page.keyboard.press("Enter");
-  await expect.poll(() => page.locator(".steps li").first().textContent()).toMatch(/^Now: (Add|Enlarge)/);
+  await expect.poll(() => page.locator(".steps li").first().textContent()).toMatch(/^Now: (Add|Resize)/);
   await page.getByRole("button", {name: "Plan for this cluster"}).click();
   await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
   expect(problems).toEqual([]);
 });
 
-test("My cluster, Limits and the first page say for how many clusters the same things are enough", async () => {
+test("Health check, Limits and the Overview report the same capacities", async () => {
   const {page, problems} = await visit("pages/verification");
   const file = {name: "headroom-cluster.txt", mimeType: "text/plain", buffer: Buffer.from(written(lines))};
   await page.locator("#own-files").setInputFiles(file);
   await expect.poll(() => page.url()).toContain("ownNodes");
-  const enough = async () => {
-    await page.locator(".runs-out").waitFor();
-    return (await page.locator(".runs-out tbody b").allTextContents()).slice(0, 4);
-  };
-  const [mine, address] = [await enough(), await page.evaluate(() => location.href)];
-  expect(mine).toContain(`${/they are enough for (?:up to )?(\d+)/.exec(await headlineOf(page))?.[1]} clusters`);
+  await page.locator("#room tbody b").first().waitFor();
+  const mine = (await page.locator("#room tbody b").allTextContents()).slice(0, 4);
+  const address = await page.evaluate(() => location.href);
+  expect(mine).toContain(`${/Capacity: (\d+)/.exec(await headlineOf(page))?.[1]} clusters`);
   for (const path of ["pages/limits", ""]) {
     await open(page, address.replace("pages/verification", path));
-    expect(await enough(), path).toEqual(mine);
+    for (const capacity of mine)
+      await expect.poll(() => page.locator("#observablehq-main").textContent(), {message: path}).toContain(capacity);
   }
   expect(problems).toEqual([]);
 });
@@ -75,26 +83,26 @@ test("the files of several months give a pace, and steps with the dates of the f
   await drop(lookOn(monthsAgo(2), 120), lookOn(monthsAgo(1), 130));
   await page.locator("#changes li").first().waitFor();
   await drop(lookOn(monthsAgo(0), 140, large)); // the same name, a month later
-  await expect.poll(() => headlineOf(page)).toMatch(/^At the pace of the last 2 months, etcd reaches the alarm/);
+  await expect.poll(() => headlineOf(page)).toMatch(/^At the growth rate of the last 2 months, etcd reaches its quota/);
   expect(new URL(page.url()).searchParams.get("clustersNumber")).toBe("10");
-  expect(await page.locator("#changes").textContent()).toMatch(/10 clusters more: 140 now.*from 650 to 1,100 MB/);
-  expect(await page.locator("#differences").textContent()).toContain("It manages 140 clusters, and was planned for 60");
+  await expect.poll(() => page.locator("#changes").textContent()).toMatch(/rose by 10 to 140.*from 650 to 1,100 MB/);
+  expect(await page.locator("#differences").textContent()).toContain("has 140 workload clusters; the plan has 60");
   const mine = (await page.locator(".steps li > b").allTextContents()).map((step) => step.toLowerCase());
   const address = page.url();
   await drop(lookOn(monthsAgo(0), 7, ["1234567", "89"]));
   await expect.poll(() => page.locator(".drop [role=status]").textContent()).toContain("two different clusters");
   await open(page, address.replace("pages/verification", ""));
-  await page.locator("#purchases li").first().waitFor();
-  const first = await page.locator("#purchases li").evaluateAll((items) =>
+  await page.locator("#steps .do li").first().waitFor();
+  const onOverview = await page.locator("#steps .do li").evaluateAll((items) =>
     items.map(({childNodes}) =>
       Array.from(childNodes, ({textContent}) => textContent)
-        .slice(0, -2)
+        .slice(0, -1)
         .join("")
         .toLowerCase()
     )
   );
-  const dated = first.filter((step) => step.startsWith("by "));
-  expect(dated).toContainEqual(expect.stringMatching(/raise the quota of etcd/));
+  const dated = onOverview.filter((step) => step.startsWith("by "));
+  expect(dated).toContainEqual(expect.stringMatching(/raise the etcd quota/));
   expect(dated.filter((step) => !mine.some((own) => own.startsWith(step)))).toEqual([]);
   expect(problems).toEqual([]);
 });
@@ -108,7 +116,60 @@ test("a folder that is dropped is read as its files, and a foreign one among the
   const drag = {x: 600, y: 300, data: {items: [], files: [folder], dragOperationsMask: 1}};
   for (const type of ["dragEnter", "dragOver", "drop"] as const)
     await browser.send("Input.dispatchDragEvent", {type, ...drag});
-  await expect.poll(() => page.locator("#changes").textContent()).toContain("10 clusters more: 130 now");
-  expect(await page.locator(".drop [role=status]").textContent()).toContain("README.md is left out");
+  await expect.poll(() => page.locator("#changes").textContent()).toContain("rose by 10 to 130");
+  expect(await page.locator(".drop [role=status]").textContent()).toContain("README.md was skipped");
+  expect(problems).toEqual([]);
+});
+
+test("the sample shows a full result, and leaves the user's plan and files as they were", async () => {
+  const {page, problems} = await visit("pages/verification?clusters=60&provider=aws");
+  const state = () => page.evaluate(() => JSON.stringify([location.search, sessionStorage, localStorage]));
+  const showAndCloseSample = async () => {
+    const before = await state();
+    await page.getByRole("button", {name: "Show sample result"}).click();
+    await expect.poll(() => headlineOf(page)).toMatch(/^Sample: /);
+    await expect.poll(() => page.locator(".review").count()).toBe(5);
+    expect(await page.locator("#sample").textContent()).toContain("synthetic");
+    expect(await page.locator(".scenario").isVisible()).toBe(false);
+    await page.getByRole("button", {name: "Close sample"}).click();
+    await expect.poll(() => headlineOf(page)).not.toMatch(/^Sample: /);
+    expect(await state()).toBe(before);
+  };
+
+  await showAndCloseSample();
+  await loadSnapshot(page, lookOn("2026-11-15", 75));
+  await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("75");
+  await showAndCloseSample();
+  expect(await page.locator(".key-figures b").first().textContent()).toBe("75");
+  expect(problems).toEqual([]);
+});
+
+test.each([
+  ["a bare address", ""],
+  ["a link to the XL example", formatLink(openingScenario, catalog)]
+])("a snapshot is not compared with the example fleet on %s", async (_, query) => {
+  const {page} = await visit(`pages/verification${query}`);
+  await loadSnapshot(page, written(lines));
+  await page.locator("#room").waitFor();
+  await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
+  expect(page.url()).not.toMatch(/regions|etcdNodes|centraliseMetrics/);
+  expect(await page.locator("#differences").count()).toBe(0);
+});
+
+test("an assumed machine count or provider is labeled, and a detected one is not", async () => {
+  const {page, problems} = await visit("pages/verification");
+  const assumed = () => page.locator(".key-figures > :has(.assumed) dt").allTextContents();
+  await loadSnapshot(page, readFileSync("test/fixtures/snapshots/eks-managed-pools.txt", "utf8"));
+  await expect.poll(assumed).toEqual(["Machines"]);
+
+  await page.getByRole("button", {name: "Clear files"}).click();
+  await loadSnapshot(page, written(lines.filter((line) => !line.includes("nutanix"))));
+  await expect.poll(assumed).toEqual(["Provider"]);
+
+  await loadSnapshot(page, written(lines));
+  await expect.poll(assumed).toEqual([]);
+  await reload(page); // a link omits the default provider
+  await page.locator("#room").waitFor();
+  expect(await page.locator("#assumptions .caveats").count()).toBe(0);
   expect(problems).toEqual([]);
 });

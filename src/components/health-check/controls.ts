@@ -1,5 +1,6 @@
 /** The buttons of the Health check page: the sample and the collection scripts. */
 
+import type {LoadedFiles} from "../../lib/operations/detected-scenario.js";
 import {promqlScript} from "../../lib/verify/prometheus.js";
 import type {VerifyTables} from "../../lib/verify/tables.js";
 import {button, el} from "../dom.js";
@@ -11,7 +12,7 @@ import type {LivePlan} from "../live-plan.js";
  *
  * @param fileInput the box for the user's files; loading or clearing files closes the sample
  */
-export function sampleInput(fileInput: HTMLElement): HTMLElement & {value: boolean} {
+export function sampleInput(fileInput: HTMLElement & {value: LoadedFiles}): HTMLElement & {value: boolean} {
   const note = el("span", "");
   const toggle = button("", () => update(!root.value));
   const root = Object.assign(el("div", {id: "sample"}, note, toggle), {value: false});
@@ -19,7 +20,7 @@ export function sampleInput(fileInput: HTMLElement): HTMLElement & {value: boole
   function update(isShown: boolean): void {
     root.value = isShown;
     root.className = isShown ? "caveats" : "row";
-    toggle.className = isShown ? "" : "primary";
+    toggle.className = isShown || fileInput.value.own ? "" : "primary";
     toggle.textContent = isShown ? "Close sample" : "Show sample result";
     note.hidden = !isShown;
     root.dispatchEvent(new Event("input", {bubbles: true}));
@@ -29,7 +30,7 @@ export function sampleInput(fileInput: HTMLElement): HTMLElement & {value: boole
     el("b", "", "This is a sample with synthetic data. "),
     "It was not recorded from a real cluster, so do not run its commands. Your own plan and files are unchanged."
   );
-  fileInput.addEventListener("input", () => root.value && update(false));
+  fileInput.addEventListener("input", () => update(false));
   update(false);
   return root;
 }

@@ -12,7 +12,7 @@ export async function measurementTables(check: HealthCheck): Promise<Child> {
   const {fio, measured} = check.results;
   return [
     await utilizationChart(check),
-    loadTable(measured?.demand ?? []),
+    loadTable(measured?.demand ?? [], Boolean(check.input.measured)),
     objectTable(measured?.kinds ?? []),
     targetTable([...(fio?.rows ?? []), ...(measured?.targets ?? []), ...(measured?.checks ?? [])])
   ];
@@ -28,7 +28,7 @@ async function utilizationChart({results, review, plan, catalog}: HealthCheck): 
   return limitsChart("Measured limit utilization (%)", limits, tightFrom(plan.scenario, catalog), "action needed");
 }
 
-function loadTable(figures: readonly ComparedFigure[]): HTMLElement {
+function loadTable(figures: readonly ComparedFigure[], isCalibrated: boolean): HTMLElement {
   const rows = figures.flatMap(({label, unit, measured, modelled, paths}) => {
     if (measured === null) return [];
     return {
@@ -40,7 +40,7 @@ function loadTable(figures: readonly ComparedFigure[]): HTMLElement {
       "Model high": number(modelled.high, paths.high, formatShort)
     };
   });
-  return table("Measured vs. modeled load", rows);
+  return table(`Measured vs. modeled load${isCalibrated ? ", after calibration with the snapshot" : ""}`, rows);
 }
 
 function objectTable(kinds: readonly ComparedKind[]): HTMLElement {

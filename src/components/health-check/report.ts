@@ -3,6 +3,7 @@
 import type {RoomRow} from "../../lib/growth/room.js";
 import type {Review} from "../../lib/operations/review.js";
 import {convertAmounts} from "../../lib/text/currency.js";
+import {sentences} from "../../lib/text/format.js";
 import {type Child, deferred, el} from "../dom.js";
 import {copyable} from "../files.js";
 import {table} from "../table.js";
@@ -33,15 +34,17 @@ async function reviewSections(review: Review, check: HealthCheck): Promise<Child
   const bottlenecks = room.map((row) => markAssumptions(row, check));
   const method =
     "Current use is modeled from the fleet, and calibrated with the snapshot's etcd and API server metrics.";
-  const actions = steps.map(({when, problem, why, command}) =>
-    el(
+  const actions = steps.map(({when, problem, why, command}) => {
+    const [summary = "", ...instructions] = sentences(`${inCurrency(problem)}.`);
+    return el(
       "li",
       "",
-      el("b", "", `${when}: ${inCurrency(problem)}.`),
+      el("b", "", `${when}: ${summary}`),
+      ` ${instructions.join(" ")}`,
       why && el("small", "", formatReason(inCurrency(why))),
       command && copyable(command, `Command: ${problem}`)
-    )
-  );
+    );
+  });
   const trendCaption = `Measured over the last ${pace.span}. Parentheses show the P10 to P90 range if the trend continues.`;
 
   return [
@@ -69,7 +72,7 @@ function section(id: string, title: string, ...contents: Child[]): HTMLElement {
   return el("section", {id, class: "review"}, el("h2", "", title), contents);
 }
 
-function list(sentences: readonly string[]): Child {
-  const items = sentences.map((sentence) => el("li", "", sentence));
+function list(texts: readonly string[]): Child {
+  const items = texts.map((text) => el("li", "", text));
   return items.length > 0 && el("ul", "notices", items);
 }

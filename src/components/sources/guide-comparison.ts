@@ -101,10 +101,16 @@ function mismatchNote({mismatches, matchingChanges}: GuideComparison): HTMLEleme
     );
 
   const items = mismatches.map(({text}) => el("li", "", text));
-  const match =
-    Object.keys(matchingChanges).length > 0 &&
-    changeButton("Match the guide's components", matchingChanges, "The plan now has the guide's components.");
-  return el("div", "caveats", el("div", "", el("b", "", "Not like for like"), el("ul", "", items)), match);
+  const note = el("div", "", el("b", "", "Not like for like"), el("ul", "", items));
+  return el("div", "caveats", note, matchButton(matchingChanges));
+}
+
+function matchButton(changes: ScenarioInput): Child {
+  const {etcdMembers, ...components} = changes;
+  if (Object.keys(components).length)
+    return changeButton("Match the guide's components", changes, "The plan now has the guide's components.");
+  if (!etcdMembers) return undefined;
+  return changeButton(`Use ${etcdMembers} etcd members`, changes, `The plan now has ${etcdMembers} etcd members.`);
 }
 
 function comparisonTable(comparison: GuideComparison): HTMLElement {
@@ -141,7 +147,9 @@ function tableRow({name, sizing, cost, reasons}: RowContents, comparison: GuideC
     el("td", {"data-plan": method, "data-label": methodName(method, comparison)}, sizing(method))
   );
   const costCells = sizingMethods.map((method) => el("td", {class: "numeric", "data-plan": method}, cost(method)));
-  const why = reasons.map(({text, evidenceId}) => [evidenceId ? el("a", {href: `#${evidenceId}`}, text) : text, " "]);
+  const why = reasons.map(({text, evidenceId}) =>
+    el("div", "", evidenceId ? el("small", "", el("a", {href: `#${evidenceId}`}, text)) : text)
+  );
   return el("tr", "", el("th", {scope: "row"}, name), sizingCells, costCells, el("td", "why", why));
 }
 

@@ -1,6 +1,6 @@
 /** Compares the guide's design for a fleet with its calculated sizing, BOM tier by BOM tier. */
 
-import {sum} from "d3-array";
+import {greatest, sum} from "d3-array";
 import {type Bom, buildBom, type TierId, tierName} from "../bom/bom.js";
 import {type BomGroup, type BomTotals, groupBom, sumLines} from "../bom/groups.js";
 import {describeSwitch, optionalTierIds} from "../bom/switches.js";
@@ -41,7 +41,7 @@ export interface Mismatch {
 export interface GuideComparison extends ByMethod<Design> {
   /** The name of the fleet's scale tier, such as "XL". */
   readonly scaleTier: string;
-  /** The result in two or three sentences. */
+  /** The result, and then the sentences that support it. */
   readonly summary: readonly string[];
   readonly clusterCountReasons: readonly Reason[];
   readonly rows: readonly ComparisonRow[];
@@ -97,24 +97,33 @@ function pairGroups(designs: ByMethod<Design>): Omit<ComparisonRow, "reasons">[]
   });
 }
 
-function summarize(scaleTier: string, {guide, calculated}: ByMethod<Design>, rows: readonly ComparisonRow[]): string[] {
-  const ratio = guide.totals.vcpu / calculated.totals.vcpu;
-  const share = ratio < 1 ? `${formatPercent(ratio)} of` : `${formatNumber(Number(ratio.toFixed(1)))}×`;
-  const sentences = [`The guide's ${scaleTier} design has ${share} the vCPU of the calculated sizing.`];
-  if (ratio <= 1) return [...sentences, "The guide's sizes are fixed for each scale tier and do not follow the load."];
+function summarize(scaleTier: string, designs: ByMethod<Design>, rows: readonly ComparisonRow[]): string[] {
+  const {guide, calculated} = designs;
+  const result = `The guide's ${scaleTier} design ${describeGap(designs)}.`;
+  const cause = "The guide sizes by scale tier, and the calculated sizing follows this fleet's load.";
+  if (guide.totals.vcpu <= calculated.totals.vcpu) return [result, cause];
 
   const gapOf = (row: ComparisonRow) => (row.guide?.vcpu ?? 0) - (row.calculated?.vcpu ?? 0);
-  const [largest] = rows.toSorted((a, b) => gapOf(b) - gapOf(a));
-  const cause = "The guide's sizes are fixed for each scale tier, and the calculated sizes follow the load.";
-  if (largest) sentences.push(`${cause} The largest gap is ${formatNumber(gapOf(largest))} vCPU, in ${largest.name}.`);
-
+  const largest = greatest(rows, gapOf) as ComparisonRow;
   const highVcpu = hardwareOf(calculated.plan).vcpu.high;
-  const relation = highVcpu < guide.totals.vcpu ? "still less than" : "no less than";
-  sentences.push(
-    `With every load estimate at the top of its range, the calculated sizing grows to ${formatNumber(highVcpu)} vCPU, ` +
+  const relation = highVcpu < guide.totals.vcpu ? "still less than" : "at least";
+  return [
+    result,
+    cause,
+    `The largest gap is in the ${largest.name} tier (${formatNumber(gapOf(largest))} vCPU).`,
+    `With every load estimate at the top of its range, the calculated sizing is ${formatNumber(highVcpu)} vCPU, ` +
       `which is ${relation} the guide's ${formatNumber(guide.totals.vcpu)}.`
-  );
-  return sentences;
+  ];
+}
+
+function describeGap({guide, calculated}: ByMethod<Design>): string {
+  const ratio = guide.totals.vcpu / calculated.totals.vcpu;
+  const share = ratio < 1 ? `${formatPercent(ratio)} of` : `${formatNumber(Number(ratio.toFixed(1)))}×`;
+  const compute = `has ${share} the vCPU of the calculated sizing`;
+
+  const extra = guide.totals.monthly - calculated.totals.monthly;
+  if (!extra) return compute;
+  return `${compute}, and costs ${formatAmount(Math.abs(extra), guide.bom.currency)} ${extra > 0 ? "more" : "less"} per month`;
 }
 
 function findMismatches(designs: ByMethod<Design>, rows: readonly ComparisonRow[]): Mismatch[] {

@@ -2,7 +2,7 @@
 
 import {greatest, max, sum} from "d3-array";
 import type {TierId} from "../bom/bom.js";
-import type {BomGroup} from "../bom/groups.js";
+import {type BomGroup, sumLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
 import {ruleRow} from "../model/rows.js";
 import {isRunByCloud, type Plan} from "../plan/plan.js";
@@ -79,8 +79,11 @@ function explainAbsence(tier: TierId, isMissingFromGuide: boolean, designs: Desi
   const {lines} = (isMissingFromGuide ? designs.guide : designs.calculated).bom;
   const placement = (text: string): Reason => ({kind: "placement", text: `${subject} ${text}.`});
   if (tier === "etcd") return placement("runs etcd on the control plane nodes");
-  if (tier === "observability" && lines.some(({role}) => role === "prometheus"))
-    return placement("counts Prometheus under Thanos");
+  const prometheus = sumLines(lines.filter(({role}) => role === "prometheus"));
+  if (tier === "observability" && prometheus.vcpu) {
+    const size = `${formatNumber(prometheus.vcpu)} vCPU and ${formatNumber(prometheus.memoryGiB)} GiB`;
+    return placement(`counts Prometheus under Thanos, with ${size}`);
+  }
   if (tier === "platform" && isMissingFromGuide) return placement("has no separate workers for the platform");
 
   const pods = {observability: "Prometheus", controllers: "the controllers"}[tier as string] ?? "the platform";
@@ -113,11 +116,11 @@ function explainLoad(calculated: BomGroup, guide: BomGroup | undefined, designs:
   const cores = sum(parts, ({vcpu}) => vcpu.plan);
   const memoryGiB = sum(parts, ({memoryGiB}) => memoryGiB.plan);
   const names = formatList([...new Set(parts.map((part) => namePart(part, platform.name)))]);
-  const load = `The calculated load of ${names} is ${formatShort(cores)} cores and ${formatShort(memoryGiB)} GiB`;
+  const load = `Calculated load: ${formatShort(cores)} cores and ${formatShort(memoryGiB)} GiB for ${names}`;
   if (!guide?.vcpu) return {kind: "load", text: `${load}.`};
 
   const share = `${formatPercent(cores / guide.vcpu)} of the guide's vCPU and ${formatPercent(memoryGiB / guide.memoryGiB)} of its RAM`;
-  return {kind: "load", text: `${load}, which is ${share}.`};
+  return {kind: "load", text: `${load}. That is ${share}.`};
 }
 
 function namePart({id, group}: PlatformPart, platformName: string): string {
@@ -138,15 +141,17 @@ function explainGlobalTier(tier: TierId, guide: BomGroup | undefined, {calculate
     const scope = hasPrometheus ? "The guide's figure includes a Prometheus for each management cluster. " : "";
     return estimate(`${scope}Calculated sizing is based on ${series}.`);
   }
-  if (tier === "object-storage")
-    return estimate(`Calculated sizing retains ${series} for ${formatCount(scenario.objectRetentionDays, "days")}.`);
+  if (tier === "object-storage") {
+    const retention = `Calculated sizing retains ${series} for ${formatCount(scenario.objectRetentionDays, "days")}.`;
+    return estimate(guide ? `The guide's figure does not depend on series or retention. ${retention}` : retention);
+  }
   return undefined;
 }
 
 /** For each tier, the benchmark that matters most and the ids of its measurements. */
 const benchmarks: Readonly<Partial<Record<TierId, {readonly subject: string; readonly ids: RegExp}>>> = {
-  "control-plane": {subject: "one API server", ids: /^capi-rest-.*-api-server-memory$/},
-  etcd: {subject: "one etcd member", ids: /^capi-rest-.*-etcd-memory$/},
+  "control-plane": {subject: "one API server", ids: /^capi-.*-api-server-memory$/},
+  etcd: {subject: "one etcd member", ids: /^capi-.*-etcd-memory$/},
   controllers: {subject: "the core controller", ids: /^capi-rest-.*-core-peak-memory$/},
   observability: {subject: "Prometheus", ids: /^prometheus-load-.*-memory$/}
 };
@@ -165,6 +170,6 @@ function citeEvidence(tier: TierId, {platform}: Plan, evidence: readonly Evidenc
   const highest = greatest(candidates, ({measured}) => measured);
   if (!benchmark || !highest) return undefined;
   const memoryGB = highest.unit === "MB" ? highest.measured / 1_000 : highest.measured;
-  const text = `Measured: ${benchmark.subject} used ${formatShort(memoryGB)} GB with ${highest.at}.`;
+  const text = `Measured: ${benchmark.subject} used ${formatShort(memoryGB)} GB (${highest.at}).`;
   return {kind: "measurement", text, evidenceId: highest.id};
 }

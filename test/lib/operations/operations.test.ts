@@ -30,22 +30,22 @@ test("stepLists(plan, tables) begins with the action plan of the tier, as long a
     const [first] = stepLists(plan(input, catalog), operations, catalog);
     return [first?.title, groupsOf(input).length, stepsOf(input).length];
   };
-  expect(length(10)).toEqual(["Action plan of the small tier, 4 weeks", 3, 11]);
-  expect(length(60)).toEqual(["Action plan of the medium tier, 8 weeks", 4, 13]);
-  expect(length(300)).toEqual(["Action plan of the large tier, 10 weeks", 5, 14]);
-  expect(length(1_000)).toEqual(["Action plan of the XL tier, 12 weeks", 4, 12]);
-  expect(length(5_000)).toEqual(["Action plan of the extreme tier, 8 months", 4, 11]);
+  expect(length(10)).toEqual(["Action plan: Small scale tier (4 weeks)", 3, 11]);
+  expect(length(60)).toEqual(["Action plan: Medium scale tier (8 weeks)", 4, 13]);
+  expect(length(300)).toEqual(["Action plan: Large scale tier (10 weeks)", 5, 14]);
+  expect(length(1_000)).toEqual(["Action plan: XL scale tier (12 weeks)", 4, 12]);
+  expect(length(5_000)).toEqual(["Action plan: Extreme scale tier (8 months)", 4, 11]);
 });
 
 test("stepLists(plan, tables) fills in the values of the plan", () => {
   expect(textOf({clusters: 300, machines: 6_000, basis: "guide"}, "large-2/nodes")).toBe(
-    "5 control-plane nodes of at least 16 vCPU and 64 GiB and 12 workers: 22 nodes, 360 vCPU and 1,360 GiB in all."
+    "5 control plane nodes (at least 16 vCPU and 64 GiB each) and 12 workers. Total: 22 nodes, 360 vCPU and 1,360 GiB RAM."
   );
   expect(textOf({clusters: 300, machines: 6_000, basis: "guide"}, "large-2/disks")).toContain(
-    "500 IOPS and a WAL fsync p99 below 5 ms, measured before etcd runs there, never beside it, and as it writes"
+    "500 IOPS and a WAL fsync p99 below 5 ms"
   );
   expect(textOf({clusters: 300, machines: 6_000, basis: "guide"}, "large-1/sharding")).toContain(
-    "in this plan: 1, shards in each: 1."
+    "1 management cluster and 1 shard per management cluster"
   );
 });
 
@@ -86,13 +86,13 @@ test("stepLists(plan, tables) asks nobody to build or watch what a cloud runs", 
   const fleet: ScenarioInput = {clusters: 250, machines: 5_000, ...cloud};
   // two workers of the smallest size, 4 vCPU and 16 GiB each
   expect(textOf(fleet, "large-2/nodes")).toBe(
-    "2 workers: 2 nodes, 8 vCPU and 32 GiB in all. The cloud runs the control plane."
+    "2 workers. Total: 2 nodes, 8 vCPU and 32 GiB RAM. The cloud provider runs the control plane."
   );
   for (const clusters of [20, 60, 250, 1_000, 5_000]) {
     const steps = [0, 2].flatMap((list) =>
       stepsOf({clusters, ...cloud}, list).map(({title, text}) => `${title}: ${text}`)
     );
-    expect(steps.filter((text) => /control-plane nodes|API servers|\betcd (size|members|below)/.test(text))).toEqual(
+    expect(steps.filter((text) => /control plane nodes|API servers|\betcd (size|members|below)/.test(text))).toEqual(
       []
     );
     const checks = stepsOf({clusters, ...cloud}, 1);

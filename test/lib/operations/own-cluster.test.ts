@@ -32,7 +32,7 @@ test("judgeCluster(own, plan) says whether the nodes are enough, and first how t
   const small = judged(["database 1.5e+09", "database 2.0e+09"], [/worker 8 32780988Ki/, "worker 1 2000000Ki"]);
   expect(small.enough).toBe(false);
   expect(small.sentence).toMatch(
-    /^etcd takes 93 % of its quota: see to that first[.] Your 7 nodes are too small for 140/
+    /^Address the etcd quota first: the database is at 93% of it[.] Your 7 nodes are too small for 140/
   );
 });
 
@@ -106,8 +106,8 @@ test("judgeCluster(own, plan) upgrades Cluster API before it sets flags", () => 
 test("judgeCluster(own, plan) sets flags first where something else has to come before the upgrade", () => {
   const old = followed("v1.8", "v1.30");
   expect(old.slice(0, 3)).toEqual(["core", "kcp", "cabpk"]);
-  expect(old[3]).toMatch(/needs Kubernetes v1[.]31 here/); // v1.12, the oldest that gets fixes
-  expect(followed("v1.8", "v1.31", "kommander.mesosphere.io")[3]).toMatch(/upgrade NKP Pro or Ultimate, which brings/);
+  expect(old[3]).toMatch(/require Kubernetes v1[.]31 or later/); // v1.12, the oldest that gets fixes
+  expect(followed("v1.8", "v1.31", "kommander.mesosphere.io")[3]).toMatch(/Upgrade NKP Pro or Ultimate, which bundles/);
 });
 
 test("judgeCluster(own, plan) sets no flags of versions that the catalogue does not have", () => {
@@ -120,19 +120,21 @@ test("judgeCluster(own, plan) sets no flags of versions that the catalogue does 
 
 test("judgeCluster(own, plan, limits) has a step for custom resources of others that fill the cluster", () => {
   const {mends} = judged(["unread use", "objects other 66000"]); // with 6,340 of Cluster API: 90 % of 80,000
-  expect(mends.map(({problem}) => problem)).toContainEqual(expect.stringMatching(/^Plan another management cluster/));
-  expect(judged().mends.map(({problem}) => problem)).not.toContainEqual(expect.stringMatching(/^Plan another/));
+  expect(mends.map(({problem}) => problem)).toContainEqual(expect.stringMatching(/^Add a management cluster/));
+  expect(judged().mends.map(({problem}) => problem)).not.toContainEqual(
+    expect.stringMatching(/^Add a management cluster/)
+  );
 });
 
 test("judgeCluster(own, plan) mends first the nodes that are short first, and knows where nodes do not help", () => {
   const own = readCluster(written(lines));
   const scenario = {...scenarioOf(own, verify().queries, catalog), clusters: 900, machines: 18_000};
   const {mends, room} = judgeCluster(own, plan(scenario, catalog), catalog, tables, "2026-12-22");
-  const short = room.filter(({id}) => id.startsWith("machines/")).map(({name}) => /workers/.test(name));
+  const short = room.filter(({id}) => id.startsWith("machines/")).map(({id}) => id === "machines/platform");
   expect(mends.filter(({command}) => !command).map(({setting}) => setting)).toEqual([
     ...short.map((isWorker) => (isWorker ? "worker" : "control-plane")),
     "prism-vms"
   ]);
   // 80 % of the 12,500 machines of a Prism Central, at 20 in each cluster
-  expect(mends.find(({setting}) => setting === "prism-vms")?.problem).toContain("room for 500 clusters");
+  expect(mends.find(({setting}) => setting === "prism-vms")?.problem).toContain("capacity: 500 clusters");
 });

@@ -4,7 +4,7 @@ import {roomAhead, roomNow} from "../../../src/lib/growth/room.js";
 import {nodeChanges, nodesVerdict} from "../../../src/lib/operations/own-nodes.js";
 import {nodesNeeded} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
-import {overviewOf} from "../../../src/lib/risk/overview.js";
+import {summarizeForecast} from "../../../src/lib/risk/overview.js";
 import {atClusters} from "../../../src/lib/sizing/management.js";
 import {type OwnNodes, ownNodesOf} from "../../../src/lib/sizing/own-nodes.js";
 import {nodeFigures, readCluster, scenarioOf} from "../../../src/lib/verify/cluster.js";
@@ -71,30 +71,44 @@ const measuredAs = (line: string, by: string) =>
 
 test("nodesVerdict(plan) says first that etcd's quota is nearly full", () => {
   const {sentence} = nodesVerdict(measuredAs("database 1.5e+09", "database 2.0e+09"), catalog);
-  expect(sentence).toMatch(/^etcd takes 93 % of its quota: see to that first[.] Your 7 nodes are big enough/); // 2.0 / 2.147
+  expect(sentence).toMatch(
+    /^Address the etcd quota first: the database is at 93% of it[.] Your 7 nodes are large enough/
+  ); // 2.0 / 2.147
   expect(nodesVerdict(measuredAs("", ""), catalog).sentence).toMatch(/^Your 7 nodes/); // 70 %
+});
+
+test("a small fleet's platform does not count against the control plane of a cluster with workers", () => {
+  const snapshot = written(lines)
+    .replace(/ 140\b/g, " 40")
+    .replaceAll(" 3100", " 800");
+  const planned = plan(scenarioOf(readCluster(snapshot), verify().queries, catalog), catalog);
+  const {enough, room} = nodesVerdict(planned, catalog);
+  // Three API servers use one core each. On each node, kubeadm requests 0.1 for etcd and 0.3 for the scheduler and controller manager.
+  expect(room.find(({id}) => id === "machines/control-plane")?.used).toBeCloseTo(3 * (1 + 0.1 + 0.3), 2);
+  expect(enough).toBe(true);
+  expect(room.filter(({used, capacity}) => used > capacity)).toEqual([]);
 });
 
 test("nodeChanges(plan) enlarges a control plane that is too small", () => {
   const planned = measuredAs("control-plane 4 16384256Ki", "control-plane 2 4148044Ki");
   const [needed, {sentence}] = [nodeChanges(planned, [], catalog), nodesVerdict(planned, catalog)];
-  expect(sentence).toMatch(/What is short: Memory of the control plane[.]$/); // 4 GB for the API server alone
+  expect(sentence).toMatch(/Bottleneck: Control plane memory[.]$/); // 4 GB for the API server alone
   // the smallest nodes of data/rules.csv: 60 % of 16 GiB hold the API server, and 70 % of two times 4 vCPU its 3 cores
   expect(needed.map(({what}) => what)).toEqual([
-    "Enlarge the control-plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
+    "Resize the control plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
   ]);
   const changed = [...needed.map((one) => one.needed), ...ownNodesOf(planned.scenario).slice(1)];
   expect(verdictOn(changed, planned).enough).toBe(true);
 });
 
-test("overviewOf(input) begins with what a running cluster needs at once", () => {
+test("summarizeForecast(ahead) begins with what a running cluster needs at once", () => {
   const file = written(lines).replace("1.5e+09", "2.0e+09").replace("4 16384256Ki", "2 4148044Ki");
-  const {actions} = overviewOf(
+  const {actions} = summarizeForecast(
     growthOf(scenarioOf(readCluster(file), verify().queries, catalog), catalog, "2026-12-22")
   );
   expect(actions.slice(0, 2).map(({date, what}) => `${date}: ${what}`)).toEqual([
-    "2027-01-01: Raise the quota of etcd",
-    "2027-01-01: Enlarge the control-plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
+    "2027-01-01: Raise the etcd quota",
+    "2027-01-01: Resize the control plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
   ]);
 });
 
@@ -107,16 +121,16 @@ test("nodesVerdict(plan) has the figure of the room, and names a quota that ends
     plan(atClusters(planned.scenario, count), catalog).demand.managementClusters[0]?.etcdDbMB.likely;
   expect(databaseAt(Number(quota?.clusters))).toBeLessThanOrEqual((0.75 * 2 ** 31) / 1e6);
   expect(databaseAt(Number(quota?.clusters) + 1)).toBeGreaterThan((0.75 * 2 ** 31) / 1e6);
-  expect(sentence).toContain(`with one lost and 20 % kept free, they are enough for up to ${clusters} clusters`);
-  expect(sentence).toContain(`The quota of etcd is enough for ${quota?.clusters} only.`);
+  expect(sentence).toContain(`Capacity: ${clusters} clusters like yours (N+1, 20% headroom)`);
+  expect(sentence).toContain(`The etcd quota supports only ${quota?.clusters} clusters.`);
   const ahead = growthOf({...planned.scenario, to: 4 * clusters, by: "2028-12"}, catalog, "2026-12-22");
   const until = ahead.months.find(({fleet}) => fleet.clusters > clusters)?.fleet.date;
   expect(nodesVerdict(planned, catalog, roomAhead(ahead))).toMatchObject({enough: true, until});
 });
 
 test.each([
-  ["4e9 5", "8.2e9 5", "api-memory", "Enlarge the control-plane nodes from 4 vCPU and 16 GiB to 4 vCPU and 24 GiB"],
-  ["5020", "5032", "api-cpu", "Enlarge the control-plane nodes from 4 vCPU and 16 GiB to 6 vCPU and 16 GiB"]
+  ["4e9 5", "8.2e9 5", "api-memory", "Resize the control plane nodes from 4 vCPU and 16 GiB to 4 vCPU and 24 GiB"],
+  ["5020", "5032", "api-cpu", "Resize the control plane nodes from 4 vCPU and 16 GiB to 6 vCPU and 16 GiB"]
 ])("nodeChanges(plan, limits) leaves no limit tight, with %s as %s", (from, to, id, what) => {
   const own = readCluster(written(lines).replaceAll(from, to));
   const planned = plan(scenarioOf(own, verify().queries, catalog), catalog);

@@ -41,14 +41,14 @@ test("twelve months with a jump, a gap, a migration and a file twice have a sent
   const {output, said} = await headroom("verify --format json", [...year, year[2] ?? ""]);
   const {pace, heading}: Review = JSON.parse(output).cluster;
   expect([...pace.notes, ...said]).toEqual([
-    "The fleet jumped from 115 to 170 clusters between 15 April 2026 and 15 May 2026. That is taken to have happened once, and is no part of the pace.",
-    "There is no look between 15 June 2026 and 15 October 2026. The fleet went from 175 to 195 clusters in that time, which counts as even growth.",
-    "98 of 195 clusters went between 15 October 2026 and 15 November 2026, as in a migration. That is no part of the pace.",
-    "--cluster: 3.txt is the same look as 10.txt: it counts once"
+    "The fleet jumped from 115 to 170 clusters between April 15, 2026 and May 15, 2026. The growth rate excludes this jump as a one-time event.",
+    "There are no snapshots between June 15, 2026 and October 15, 2026. The change from 175 to 195 clusters is assumed to be spread evenly over that period.",
+    "The fleet shrank by 98 of its 195 clusters between October 15, 2026 and November 15, 2026, possibly in a migration. The growth rate excludes this drop.",
+    "--cluster: 3.txt duplicates 10.txt. The duplicate was skipped"
   ]);
   const perMonth = pace.trends.map(({perMonth}) => Math.round(perMonth.likely));
   expect(perMonth).toEqual([5, 110, 376, 25, 0]); // each cluster has 22 machines, 75 objects and 5 MB; 45 in 273 days
-  expect(heading).toMatch(/^At the pace of the last 11 months, .* in \w+ 202\d[.]$/);
+  expect(heading).toMatch(/^At the growth rate of the last 11 months, .* in \w+ 202\d[.]$/);
 });
 
 test.each([
@@ -69,7 +69,7 @@ test("paceOf(looks) has no pace of one look, or of two in a week, and forgets wh
   expect(paceIn(monthly(100))).toMatchObject({trends: [], notes: []});
   expect(paceIn([lookOn("2026-12-08", 100), lookOn("2026-12-15", 110)])).toMatchObject({
     trends: [],
-    notes: [expect.stringMatching(/^There is no pace yet/)]
+    notes: [expect.stringMatching(/^No growth rate is available yet/)]
   });
   expect(paceIn([lookOn("2024-12-15", 1), ...monthly(100, 100)]).trends[0]?.perMonth.likely).toBe(0);
 });
@@ -109,41 +109,41 @@ test("the outlook goes by machines that grow in the same clusters, and says when
   const growing = (from: RegExp, to: (month: number) => string) =>
     [0, 1, 2, 3, 4, 5].map((month) => lookOn(day(7 + month), 100, [from, to(month)]));
   const machines = await reviewed(growing(/ 2200/g, (month) => ` ${2_200 + 200 * month}`));
-  expect(machines.heading).toMatch(/^At the pace of the last 5 months, .* runs out in/);
+  expect(machines.heading).toMatch(/^At the growth rate of the last 5 months, .* runs out in/);
   // 1,250 MB and 150 more each month pass 75 % of 2 GiB, 1,611 MB, in the third month
   const filling = growing(/database \d+/, (month) => `database ${(500 + 150 * month) * 1e6}`);
   const {heading, lead, room, steps} = await reviewed(filling);
-  expect(heading).toBe("At the pace of the last 5 months, etcd reaches the alarm of its quota in March 2027.");
-  expect(lead).toMatch(/database grows faster than the fleet, by 149 MB a month[.]/); // 750 MB in 153 days
+  expect(heading).toBe(
+    "At the growth rate of the last 5 months, etcd reaches its quota alert threshold in March 2027."
+  );
+  expect(lead).toMatch(/database is growing faster than the fleet, at 149 MB per month[.]/); // 750 MB in 153 days
   expect(room[0]).toMatchObject({id: "etcd-db", runsOut: "2027-03-01", later: expect.closeTo(1_250 + 37 * 149.2, -1)});
   const dated = (begins: string) => steps.flatMap(({problem, when}) => (problem.startsWith(begins) ? when : []));
-  expect([dated("Find what fills"), dated("Raise the quota")]).toEqual([["Now"], ["By March 2027"]]);
-  expect((await headroom("grow", filling)).said.join()).toMatch(/faster than the fleet.*verify says when it is full/);
+  expect([dated("Find out what is filling"), dated("Raise the etcd quota")]).toEqual([["Now"], ["By March 2027"]]);
+  expect((await headroom("grow", filling)).said.join()).toMatch(
+    /faster than the fleet.*verify to see when it reaches its limit/
+  );
   const memory = await reviewed(growing(/ 4e9 5/g, (month) => ` ${2 + 0.8 * month}e9 5`));
-  expect(memory.heading).toMatch(/the control plane has too little memory in \w+ 2027/);
+  expect(memory.heading).toMatch(/control plane memory runs out in \w+ 2027/);
   expect(memory.room.flatMap(({id, runsOut}) => (runsOut ? id : []))).toEqual(["machines/control-plane"]);
 });
 
 test.each<[from: string | RegExp, to: string, said: RegExp]>([
-  ["", "", /^Nothing of note/],
-  ["clusters.cluster.x-k8s.io 140", "clusters.cluster.x-k8s.io 139", /^1 cluster fewer: 139 now[.]$/],
-  ["cluster-api v1.12.3", "cluster-api v1.13.1", /^cluster-api is v1.13.1 now; it was v1.12.3[.]$/],
-  ["qps=20", "qps=100", /^cluster-api now runs with --kube-api-qps=100[.]$/],
-  [
-    "=2147483648",
-    "=8589934592",
-    /raised from 2 to 8 GiB[.] That helped: the database takes 8.1 % of it in place of 33 %/
-  ],
-  ["database 700000000", "database 350000000", /as after defragmenting[.] That helped: it takes 16 % .* 33 %/],
+  ["", "", /^No significant changes/],
+  ["clusters.cluster.x-k8s.io 140", "clusters.cluster.x-k8s.io 139", /^The cluster count fell by 1 to 139[.]$/],
+  ["cluster-api v1.12.3", "cluster-api v1.13.1", /^cluster-api changed from v1.12.3 to v1.13.1[.]$/],
+  ["qps=20", "qps=100", /^The cluster-api controller now runs with --kube-api-qps=100[.]$/],
+  ["=2147483648", "=8589934592", /raised from 2 to 8 GiB[.] Quota utilization went from 33% to 8.1%/],
+  ["database 700000000", "database 350000000", /through defragmentation[.] Quota utilization fell from 33% to 16%/],
   [
     /secrets 4200([\s\S]*)database \d+/,
     "secrets 24200$1database 1400000000",
-    /grew by 100 %, from 700 to 1,400 MB, though the fleet did not grow[.] There are 20,000 more secrets/
+    /grew by 100%, from 700 to 1,400 MB, while the fleet did not grow[.] The number of secrets rose by 20,000/
   ],
   [
     "control-plane 4 ",
     "control-plane 8 ",
-    /^It has 3 control-plane nodes with 8 vCPU and 16 GiB now, .* That helped: the nodes carry/
+    /to 3 control plane nodes \(8 vCPU, 16 GiB\)[.] Its capacity is now \d+ clusters, up from/
   ]
 ])("what changed is told where %s becomes %s", (from, to, said) => {
   const [before, now] = [readCluster(lookOn(day(11), 140)), readCluster(lookOn(day(12), 140, [from, to]))];
@@ -152,12 +152,14 @@ test.each<[from: string | RegExp, to: string, said: RegExp]>([
 
 test("verify begins with what changed, as text and as Markdown, and fails on a bound as it was measured", async () => {
   const looks = [lookOn(day(11), 130), lookOn(day(12), 140, [/database \d+/, "database 2000000000"])];
-  expect((await headroom("verify", looks)).output).toMatch(/^What changed since 15 November 2026:\n- 10 clusters more/);
+  expect((await headroom("verify", looks)).output).toMatch(
+    /^Changes since November 15, 2026:\n- The cluster count rose by 10/
+  );
   const {output, over} = await headroom("verify --format markdown --fail-on hard", looks);
   expect(output).toMatch(
-    /^### Headroom\n\n\*\*What changed since[\s\S]*what runs out[\s\S]*\n1[.] Now: etcd's database takes 93 %/
+    /^### Headroom\n\n\*\*Changes since[\s\S]*Control plane CPU[\s\S]*\n1[.] Now: The etcd database is at 93%/
   );
-  expect(over).toMatch(/^over: etcd-db/);
+  expect(over).toMatch(/^check failed: etcd-db/);
   expect((await headroom("verify --fail-on cost>1000000", looks)).over).toBe("");
 });
 
@@ -166,7 +168,7 @@ test("a step has the date that grow gives it, also where a limit is tight today"
   const {steps, mends} = await reviewed(looks);
   const actions: {date: string; what: string}[] = JSON.parse((await headroom("grow", looks)).output).actions;
   expect(mends.map(({setting}) => setting)).toContain("control-plane");
-  for (const begins of ["Enlarge the control-plane nodes", "Raise the quota of etcd"]) {
+  for (const begins of ["Resize the control plane nodes", "Raise the etcd quota"]) {
     const dates = actions.flatMap(({date, what}) => (what.startsWith(begins) ? date : []));
     expect(dates[0]).toMatch(/^2027-(?!01)|^202[89]/);
     expect(steps.flatMap(({date, problem}) => (problem.startsWith(begins) ? date : []))).toEqual(dates);
@@ -191,9 +193,9 @@ test("--made-by names what differs from the plan, each with its likely cause", a
   const looks = [lookOn(day(12), 140, [/database \d+/, "database 1900000000"])];
   const saved = {clusters: 100, machines: 2_200, platform: "flux", capiVersion: "v1.13"};
   const {differences} = await reviewed(looks, " --made-by plan.json", saved);
-  expect(differences.filter((sentence) => !sentence.includes(" Likely "))).toEqual([]);
+  expect(differences.filter((sentence) => !/Likely cause|probably/.test(sentence))).toEqual([]);
   expect(differences.join("\n")).toMatch(
-    /^It manages 140 clusters, and was planned for 100.*\nThe platform is .*Argo CD.*Flux.*\nCluster API is v1.12, and was planned as v1.13[\s\S]*The quota of etcd is 2 GiB, and was planned as 8 GiB.*\nDatabase size: 1,900 MB.*never defragmented/
+    /^The management cluster has 140 workload clusters; the plan has 100.*\nThe platform is .*Argo CD.*Flux.*\nThe Cluster API version is v1.12; the plan has v1.13[\s\S]*The etcd quota is 2 GiB; the plan has 8 GiB.*\n.*size measured 1,900 MB.*needs defragmentation/
   );
 });
 
@@ -220,37 +222,37 @@ test("a cluster that is as planned differs nowhere", async () => {
     [/\napi-server .*/g, ""]
   );
   expect((await reviewed([look], " --made-by plan.json", saved)).differences).toEqual([
-    expect.stringMatching(/^Nowhere/)
+    expect.stringMatching(/^No differences/)
   ]);
 });
 
 test("a folder with a foreign file, or with files of two clusters, takes one line", async () => {
   const looks = monthly(130, 140);
   expect((await headroom("verify", [...looks, "# Notes", "{}"])).said).toEqual([
-    '--cluster: left out: 3.txt is no file of headroom-cluster.sh: it begins with "# Notes"; also left out: 4.txt'
+    '--cluster: skipped 3.txt: not a snapshot from headroom-cluster.sh: expected "headroom-cluster 1" on line 1, got "# Notes". Also skipped: 4.txt'
   ]);
   await expect(headroom("verify", [...looks, lookOn(day(10), 7, ["1234567", "89"])])).rejects.toThrow(
-    /^--cluster: 1.txt and 3.txt are of two different clusters: give the files of one$/
+    /^--cluster: 1.txt and 3.txt come from two different clusters[.] Provide snapshots of only one cluster$/
   );
   const unmarked = [written(lines), written(lines).replaceAll("nutanix", "aws")];
   await expect(headroom("plan", unmarked)).rejects.toThrow("two different clusters");
   await expect(headroom("plan", [])).rejects.toThrow(
-    /^--cluster looks: has no file of headroom-cluster.sh that can be read$/
+    /^--cluster looks: the directory has no readable snapshots from headroom-cluster.sh$/
   );
   await expect(headroom("plan --cluster 1.txt 2.txt", [written(lines), "{}"])).rejects.toThrow(
-    /^--cluster 2.txt: is no file/
+    /^--cluster 2.txt: not a snapshot/
   );
 });
 
 test("looks may stand in one file, in any order and with line ends of Windows", async () => {
   const looks = monthly(120, 130, 140);
   const {changes} = await reviewed([looks.toReversed().join("").replaceAll("\n", "\r\n")]);
-  expect(changes[0]).toBe("10 clusters more: 140 now.");
-  await expect(reviewed([looks.join("").slice(0, -20)])).rejects.toThrow("look 3 of 3 ends early");
+  expect(changes[0]).toBe("The cluster count rose by 10 to 140.");
+  await expect(reviewed([looks.join("").slice(0, -20)])).rejects.toThrow("snapshot 3 of 3: the snapshot is truncated");
 });
 
 test("a cluster whose nodes could not be read is not told to order those of a new one", async () => {
   const {heading, steps} = await reviewed([lookOn(day(12), 140, [/nodes .*\nnodes .*/, "unread nodes"])]);
-  expect(heading).toBe("The nodes could not be read.");
-  expect(steps.filter(({problem}) => /^(Order|Reserve|Start)/.test(problem))).toEqual([]);
+  expect(heading).toBe("The snapshot has no node data.");
+  expect(steps.filter(({problem}) => /^(Order|Reserve|Launch)/.test(problem))).toEqual([]);
 });

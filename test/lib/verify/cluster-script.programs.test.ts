@@ -25,9 +25,9 @@ const metrics = (type: string) =>
   `*/metrics) printf '%s\\n' 'apiserver_storage_objects{resource="${type}"} 7' 'process_start_time_seconds 1' 'process_resident_memory_bytes 1e9' 'process_cpu_seconds_total 5';;`;
 
 test.each([
-  ["does not answer", "", /^refused\nThat cluster does not answer/],
-  ["lets nothing be read", version, /^No clusters of Cluster API were found/],
-  ["has no Cluster API", version + metrics("pods"), /^No clusters of Cluster API were found/]
+  ["does not answer", "", /^refused\nThe cluster did not respond/],
+  ["lets nothing be read", version, /^No Cluster API clusters were found/],
+  ["has no Cluster API", version + metrics("pods"), /^No Cluster API clusters were found/]
 ])("headroom-cluster.sh fails and keeps the file that is there where the cluster %s", (_, cases, said) => {
   const {status, stdout, stderr, file} = run(cases);
   expect({status, file}).toEqual({status: 1, file: EARLIER});
@@ -43,8 +43,8 @@ test.each([
 ])("headroom-cluster.sh %j says that it reads %s, reads no other, and names what it could not", (args, context) => {
   const {status, stdout, file, calls} = run(version + metrics("clusters.cluster.x-k8s.io"), ...args);
   expect(status).toBe(0);
-  expect(stdout).toMatch(new RegExp(`^Reading the cluster of the context ${context}[.]`));
-  expect(stdout).toContain("Could not be read, and is left out: nodes");
+  expect(stdout).toMatch(new RegExp(`^Reading the cluster [(]context: ${context}[)][.]`));
+  expect(stdout).toContain("Skipped (could not be read): node sizes");
   expect(calls.filter((call) => call !== `--context ${context} get`)).toHaveLength(args.length ? 0 : 1);
   expect(readCluster(file).kubernetes).toBe("v1.35.2");
   expect(file).not.toContain(context);
@@ -52,7 +52,7 @@ test.each([
 
 test.each([
   [["--print", "all"], '--print must be role or cronjob, got "all"\n'],
-  [["--context"], "--context needs a value; see --help\n"],
+  [["--context"], "--context requires a value; see --help\n"],
   [["--contxt", "a"], "unknown flag --contxt; see --help\n"]
 ])("headroom-cluster.sh %j says what is wrong, and asks no cluster", (args, stderr) => {
   expect(run(version, ...args)).toMatchObject({status: 2, stderr, file: EARLIER, calls: [""]});
@@ -76,7 +76,7 @@ test("headroom-cluster.sh counts by a list what the API server does not know, an
     "clusters.cluster.x-k8s.io": 140,
     "machines.cluster.x-k8s.io": 3_100
   });
-  expect(stdout.match(/left out: \S+k8s.io/g)).toEqual(["left out: machinesets.cluster.x-k8s.io"]);
+  expect(stdout.match(/object count for \S+k8s.io/g)).toEqual(["object count for machinesets.cluster.x-k8s.io"]);
 });
 
 test("53 weeks of a cluster with 1,000 types, 400 of them in use, take less than 1 MB", () => {

@@ -12,7 +12,7 @@ test("readCluster(text) reads the nodes, flags and figures that the script wrote
     [4, "worker", 8, 31]
   ]);
   expect(own.managers[0]?.flags.get("--kube-api-qps")).toBe("20");
-  expect(own.unread).toEqual(["use"]);
+  expect(own.unread).toEqual(["resource usage from metrics-server"]);
   const byQuery = own.answers;
   expect(byQuery.get("control-plane-machines")).toEqual({samples: [{labels: new Map(), value: 420}]});
   expect(byQuery.get("api-cpu")).toEqual({samples: [{labels: new Map(), value: 3}]}); // a core of each of three
@@ -53,14 +53,14 @@ test("readCluster(text) names what is wrong in one line", () => {
   });
   expect(said).toMatchInlineSnapshot(`
     [
-      "Error: is no file of headroom-cluster.sh: it begins with """,
-      "Error: is no file of headroom-cluster.sh: it begins with "{}"",
-      "Error: ends early, after 13 lines: run headroom-cluster.sh again",
-      "Error: has 16 lines of 17: run headroom-cluster.sh again",
-      "Error: line 13, objects, must have a number in place of "many"",
-      "Error: line 15 begins with "databases": run headroom-cluster.sh again",
-      "Error: is of a cluster without Cluster API: run headroom-cluster.sh on the management cluster",
-      "Error: has no counts of objects: run headroom-cluster.sh as a user who may read the metrics or the objects of Cluster API",
+      "Error: not a snapshot from headroom-cluster.sh: expected "headroom-cluster 1" on line 1, got """,
+      "Error: not a snapshot from headroom-cluster.sh: expected "headroom-cluster 1" on line 1, got "{}"",
+      "Error: the snapshot is truncated after line 13. Run headroom-cluster.sh again",
+      "Error: the snapshot should have 17 lines, but has 16. Run headroom-cluster.sh again",
+      "Error: line 13 (objects) has "many" instead of a number. Run headroom-cluster.sh again",
+      "Error: line 15 starts with the unknown keyword "databases". Run headroom-cluster.sh again",
+      "Error: the snapshot is from a cluster without Cluster API. Run headroom-cluster.sh against the management cluster",
+      "Error: the snapshot has no object counts. Run headroom-cluster.sh as a user who can read API server metrics or Cluster API objects",
     ]
   `);
 });
@@ -70,6 +70,6 @@ test("resultsOf(found, plan) holds what was measured against the nodes that the 
   const {queries, sentences} = verify();
   const {measured} = resultsOf({own}, plan(scenarioOf(own, queries, catalog), catalog), {queries, sentences, catalog});
   const memory = measured?.limits.find(({id}) => id === "api-memory");
-  expect(memory?.label).toBe("Control-plane memory on your nodes");
+  expect(memory?.label).toBe("Control plane memory on your nodes");
   expect(memory?.capacity).toBeCloseTo(0.6 * 16); // data/limits.csv allows 60 % of it
 });

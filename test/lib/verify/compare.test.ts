@@ -36,12 +36,12 @@ test("measuredAgainst(plan, answers) says whether a figure lies inside what the 
   expect(demand.find(({id}) => id === "etcd-memory")).toMatchObject({
     measured: null,
     place: null,
-    problem: "was not asked"
+    problem: "not queried"
   });
   expect(reconcilers.map(({label, measured, place}) => [label, measured, place])).toEqual([
-    ["Reconciles of cluster", 0.6, "above"],
-    ["Reconciles of topology/cluster", 0, "below"],
-    ["Reconciles of machine", 11, "above"]
+    ["Reconcile rate (cluster)", 0.6, "above"],
+    ["Reconcile rate (topology/cluster)", 0, "below"],
+    ["Reconcile rate (machine)", 11, "above"]
   ]);
 });
 
@@ -51,11 +51,11 @@ test("measuredAgainst(plan, answers) holds memory and CPU on the nodes that are 
   const unpriced = plan(input, catalog);
   const asked = unpriced.bill.find(({id}) => id === "mc1-control-plane");
   const [memory, cpu] = against(answers, unpriced).limits;
-  expect(memory).toMatchObject({label: "Control-plane memory at the planned node size", status: "over"});
+  expect(memory).toMatchObject({label: "Control plane memory at the planned node size", status: "over"});
   expect(memory?.capacity).toBeCloseTo(0.6 * (asked?.memoryGiB.plan ?? 0), 9);
   expect(cpu?.capacity).toBeCloseTo(0.7 * 2 * (asked?.vcpu.plan ?? 0), 9);
   expect(verdict(unpriced, {measured: against(answers, unpriced)}, verify())).toMatch(
-    /^Not met: a control-plane node needs [\d.]+ GiB of memory; it should use at most [\d.]+ at the planned node size/
+    /^Failed: .*control plane node .*[\d.]+ GiB.*; the limit is [\d.]+ .*at the planned node size/
   );
 });
 
@@ -89,10 +89,10 @@ test("measuredAgainst(plan, answers) holds targets and bounds, and a missed one 
   expect(good.checks.find(({id}) => id === "queue")).toMatchObject({
     status: "fail",
     decides: false,
-    why: "cluster, within the looser bound of 100"
+    why: "cluster; within the upper threshold of 100"
   });
   expect(verdict(fleet, {measured: good}, verify())).toMatchInlineSnapshot(
-    `"Met: 4 targets and 2 hard limits kept; 4 targets were not measured."`
+    `"Passed: 4 targets and 2 hard limits. 4 targets were not measured."`
   );
   const bad = against({
     ...healthy,
@@ -102,8 +102,8 @@ test("measuredAgainst(plan, answers) holds targets and bounds, and a missed one 
   });
   expect(failures({measured: bad}, verify())).toMatchInlineSnapshot(`
     [
-      "WAL fsync, p99 is 40 ms, the target at most 5 ms",
-      "etcd holds 7,000 MB; it should hold at most 6,442, 75 % of the 8 GiB that this plan sets, as your quota was not read",
+      "WAL fsync p99 measured 40 ms (target: at most 5 ms)",
+      "the etcd database is 7,000 MB; the limit is 6,442 MB (75% of the planned 8 GiB quota; your actual quota is unknown)",
     ]
   `);
 });
@@ -117,14 +117,14 @@ test("verdict(plan, results) never says met where an alert of the plan would fir
   };
   const measured = against(sick);
   expect(verdict(fleet, {measured}, verify())).toMatch(
-    /^Not met: Leader changes .* 40 changes.*; Calls turned away .* 55 calls/
+    /^Failed: etcd leader changes .* 40 changes.*; Rejected API requests .*55 calls/
   );
   // EtcdFrequentLeaderChanges fires above 3 in ten minutes, APIServerRejectsRequests above none
   expect(
     measured.targets.filter(({status}) => status === "fail").map(({id, target, why}) => [id, target, why])
   ).toEqual([
-    ["leader-changes", 3, "the bound of the alert EtcdFrequentLeaderChanges"],
-    ["api-rejected", 0, "workload-low, the bound of the alert APIServerRejectsRequests"]
+    ["leader-changes", 3, "threshold of the EtcdFrequentLeaderChanges alert"],
+    ["api-rejected", 0, "workload-low; threshold of the APIServerRejectsRequests alert"]
   ]);
   // an API server has 400 + 200 seats unless told otherwise
   expect(measured.checks.find(({id}) => id === "in-flight")).toMatchObject({target: 600, status: "fail"});
@@ -134,7 +134,7 @@ test("verdict(plan, results) never says met where an alert of the plan would fir
     "api-rejected": vector(["0"]),
     "in-flight": vector(["600"])
   };
-  expect(verdict(fleet, {measured: against(well)}, verify())).toMatch(/^Met: 6 targets/);
+  expect(verdict(fleet, {measured: against(well)}, verify())).toMatch(/^Passed: 6 targets/);
 });
 
 test("measuredAgainst(plan, answers) takes the management cluster that is named, and the largest otherwise", () => {
@@ -151,7 +151,7 @@ test("measuredAgainst(plan, answers) takes the management cluster that is named,
   expect(against(healthy, regional).managementCluster).toBe(regional.ladder.largestManagementCluster);
   expect(against(healthy, regional, "mc2").managementCluster).toBe("mc2");
   expect(() => against(healthy, regional, "mc9")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: management cluster "mc9" is not in the plan, which has mc1, mc2, mc3]`
+    `[Error: management cluster "mc9" is not in the plan. The plan has mc1, mc2, mc3]`
   );
 });
 

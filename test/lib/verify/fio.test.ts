@@ -29,8 +29,8 @@ test("checkFio(result, plan) holds p99, sequential and concurrent IOPS against t
     "iops pass"
   ]);
   expect(rows.find(({id}) => id === "sequential-iops")).toMatchObject({measured: 800, target: 500, margin: 0.6});
-  expect(notes).toEqual(["etcd-wal flushed 9,999 times"]);
-  expect(verdict(large, {fio: {rows, notes}}, verify())).toBe("Met: 3 targets kept.");
+  expect(notes).toEqual(["Job etcd-wal flushed 9,999 times"]);
+  expect(verdict(large, {fio: {rows, notes}}, verify())).toBe("Passed: 3 targets.");
 });
 
 test("checkFio(result, plan) keeps a target that is met to the digit, and misses it a digit beyond", () => {
@@ -45,13 +45,13 @@ test("checkFio(result, plan) says what was not measured, and what makes a result
     fioJob({name: "r", read: {total_ios: 1}})
   );
   expect(rows.find(({id}) => id === "iops")).toMatchObject({measured: null, margin: null, status: "not measured"});
-  expect(verdict(large, {fio: {rows, notes}}, verify())).toBe("Met: 2 targets kept; 1 target was not measured.");
+  expect(verdict(large, {fio: {rows, notes}}, verify())).toBe("Passed: 2 targets. 1 target was not measured.");
   expect(notes).toMatchInlineSnapshot(`
     [
-      "etcd-wal flushed 419 times",
-      "420 writes are few: p99 rests on 5 of them",
-      "A flush in less than 0.005 ms is one of memory, not of a disk",
-      "Left out: job r reads: etcd only writes, with --rw=write --fdatasync=1",
+      "Job etcd-wal flushed 419 times",
+      "The sample is small: with 420 writes, p99 is based on only the slowest 5",
+      "The median flush took less than 0.005 ms, which indicates that the test wrote to memory instead of a disk",
+      "Ignored: job r includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1",
     ]
   `);
 });
@@ -78,8 +78,8 @@ test("readFio(text) takes every job that writes as etcd does, and says which oth
   const {jobs, concurrent, leftOut} = readOne(fioFile(fioJob(), second, reader, buffered));
   expect([jobs.map(({name}) => name), concurrent]).toEqual([["etcd-wal", "second"], undefined]);
   expect(leftOut).toEqual([
-    "job reader reads: etcd only writes, with --rw=write --fdatasync=1",
-    "job buffered writes to memory and never flushes: it needs --fdatasync=1"
+    "job reader includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1",
+    "job buffered writes to the page cache and never flushes. Add --fdatasync=1"
   ]);
 });
 
@@ -91,9 +91,9 @@ test("checkFio(results of three nodes) holds each target against the worst, what
   const decided = (jobs: typeof nodes) =>
     rows(jobs).flatMap(({id, measured, why, decides}) => (decides ? [[id, measured, why]] : []));
   expect(decided(nodes)).toEqual([
-    ["fsync-p99", 45, "The worst of 3: result 1"],
-    ["sequential-iops", 300, "The worst of 3: result 2"],
-    ["iops", 9_000, "The worst of 3: result 1"]
+    ["fsync-p99", 45, "Worst of 3: result 1"],
+    ["sequential-iops", 300, "Worst of 3: result 2"],
+    ["iops", 9_000, "Worst of 3: result 1"]
   ]);
   expect(decided(nodes.toReversed()).map(([, measured]) => measured)).toEqual([45, 300, 9_000]);
   expect(rows(nodes).filter(({status, decides}) => decides && status === "fail")).toHaveLength(2);
@@ -102,7 +102,7 @@ test("checkFio(results of three nodes) holds each target against the worst, what
 test("checkFio(several jobs of one node) holds each target against the worst job", () => {
   const jobs = nodes.map((job, index) => ({...job, jobname: `wal-${index}`}));
   const [p99] = check(large, ...jobs).rows;
-  expect([p99?.measured, p99?.why]).toEqual([45, "The worst of 3: job wal-0"]);
+  expect([p99?.measured, p99?.why]).toEqual([45, "Worst of 3: job wal-0"]);
 });
 
 test("checkFio(results, some without the second job) can miss its target but not keep it", () => {
@@ -111,7 +111,7 @@ test("checkFio(results, some without the second job) can miss its target but not
   const slow = fioJob({name: "concurrent", flushes: 0, iops: 10, options: {rw: "randwrite", direct: "1"}});
   expect(iops(fioFile(fioJob(), concurrentJob), fioFile(fioJob()))).toMatchObject({
     status: "not measured",
-    why: "1 result has no job that writes side by side: run the second job of the command"
+    why: "1 result has no concurrent write job. Run the fio command with both jobs"
   });
   expect(iops(fioFile(fioJob(), slow), fioFile(fioJob()))).toMatchObject({status: "fail", measured: 10});
 });
@@ -152,11 +152,9 @@ test("readFio(a run that reports as it goes) takes the last report, and tells it
 
 test("readFio(several results, one of them broken) refuses the file and says which", () => {
   const reads = fioFile(fioJob({read: {total_ios: 5}}));
-  expect(() => readFio(`${fioFile(fioJob())}\n${reads}`)).toThrowError(
-    "result 2: job etcd-wal reads: etcd only writes"
-  );
+  expect(() => readFio(`${fioFile(fioJob())}\n${reads}`)).toThrowError("result 2: job etcd-wal includes reads");
   expect(() => readFio(`${fioFile(fioJob())}\n${fioFile(fioJob()).slice(0, 300)}`)).toThrowError(
-    "result 2 of 2 is not JSON: it ends early, as if it was cut off"
+    "result 2 of 2: invalid JSON: the file appears to be truncated"
   );
 });
 
@@ -182,10 +180,10 @@ test("readFio(text of older versions) reads latencies without counts, and bandwi
   const idle = {...old, sync: {lat_ns: {...lat_ns, max: 0}}};
   expect(() => readFio(fioFile(idle))).toThrowError("never flushes");
   expect(() => readFio(fioFile({...old, sync: undefined}))).toThrowError(
-    "job etcd-wal has no latencies of its flushes: fio writes them from 3.4 on"
+    "job etcd-wal has no flush latencies. Use fio 3.4 or later"
   );
   expect(() => readFio(fioFile(fioJob()).replace("fio-3.33", "fio-2.16"))).toThrowError(
-    "is of fio-2.16: the oldest that can be read is fio-3.1"
+    "fio-2.16 is not supported. Use fio-3.1 or later"
   );
 });
 

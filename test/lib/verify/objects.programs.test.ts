@@ -143,11 +143,11 @@ test("readObjectLists(text of the script) refuses a list that is not whole", () 
   const written = runScript(pages);
   const {"machines?limit=500&continue=next": _, ...cut} = pages;
   expect(() => readList(runScript(cut))).toThrowError(
-    'line 4 is "not listed: machines.cluster.x-k8s.io/v1beta2": run headroom-objects.sh'
+    'line 4 is invalid: "not listed: machines.cluster.x-k8s.io/v1beta2". Create the list with headroom-objects.sh'
   );
-  expect(() => readList(written.slice(0, written.indexOf("objects")))).toThrowError("ends early, after 4 objects");
-  expect(() => readList(written.replace(/.*m2.*\n/, ""))).toThrowError('line 4 is "objects 4"');
-  expect(() => readList("objects 0\n")).toThrowError("is an empty list");
+  expect(() => readList(written.slice(0, written.indexOf("objects")))).toThrowError("truncated after 4 objects");
+  expect(() => readList(written.replace(/.*m2.*\n/, ""))).toThrowError('line 4 is invalid: "objects 4"');
+  expect(() => readList("objects 0\n")).toThrowError("the list is empty");
 });
 
 test("answersOfList(list) answers the queries that count objects", () => {

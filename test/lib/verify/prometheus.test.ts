@@ -34,7 +34,7 @@ test("readPrometheus(text) reads a list by id or by query, and a single answer b
     {query: "up", answer: vector(["1"])}
   ];
   expect([...readOne(list).keys()]).toEqual(["clusters", "etcd-size"]);
-  expect(() => readOne(list.slice(2))).toThrow("has no answer to a query of Headroom, but to up");
+  expect(() => readOne(list.slice(2))).toThrow("no result matches a Headroom query (found up)");
   expect([...readOne(vector(["5e8"]), "/tmp/answers/etcd-size.json").keys()]).toEqual(["etcd-size"]);
   expect([...readOne(vector(["5e8"]), "C:\\answers\\etcd-size.json").keys()]).toEqual(["etcd-size"]);
 });

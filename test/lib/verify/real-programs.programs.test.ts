@@ -6,7 +6,7 @@ import type {AddressInfo} from "node:net";
 import {join} from "node:path";
 import {setTimeout as sleep} from "node:timers/promises";
 import {promisify} from "node:util";
-import {expect, test} from "vitest";
+import {expect, onTestFinished, test} from "vitest";
 import {freePort, inWorkspace, startServer, type Workspace} from "../../../scripts/laboratory/processes.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {measuredAgainst} from "../../../src/lib/verify/compare.js";
@@ -59,10 +59,13 @@ test("the script that asks Prometheus is one that bash and shellcheck accept", (
 });
 
 test("a Prometheus that does not answer is said in every answer", async () => {
-  const [answers] = await ask("http://127.0.0.1:1");
+  const server = createServer((request) => request.socket.destroy()).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const [answers] = await ask(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   expect(answers?.size).toBe(queries.length);
   for (const answer of answers?.values() ?? [])
-    expect(answer).toEqual({error: "Prometheus says: Prometheus did not answer"});
+    expect(answer).toEqual({error: "Prometheus error: Prometheus did not respond"});
 }, 120_000);
 
 test("a real Prometheus answers every query, and its answers are held against a plan", async () => {
@@ -107,8 +110,8 @@ test("a real Prometheus answers every query, and its answers are held against a 
       ]
     `);
     expect(measured.reconcilers.map(({label, measured}) => [label, (measured ?? 0) > 0])).toEqual([
-      ["Reconciles of topology/cluster", true],
-      ["Reconciles of machine", true]
+      ["Reconcile rate (topology/cluster)", true],
+      ["Reconcile rate (machine)", true]
     ]);
     expect(asInputs(measured.values, fleet, {clusters: 300})).toMatchObject({
       clusters: 12,

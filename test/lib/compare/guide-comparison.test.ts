@@ -1,0 +1,91 @@
+import {readFileSync} from "node:fs";
+import {sum} from "d3-array";
+import {describe, expect, test} from "vitest";
+import {compareWithGuide, type GuideComparison, sizingMethods} from "../../../src/lib/compare/guide-comparison.js";
+import {explain} from "../../../src/lib/plan/explain.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {scaleTierPresets} from "../../../src/lib/scenario/scale-tiers.js";
+import type {Evidence} from "../../../src/lib/verify/evidence.js";
+import {aws, onprem} from "../../priced.js";
+
+const evidence: Evidence[] = JSON.parse(readFileSync("src/data/evidence.json", "utf8"));
+const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
+const compare = (input: ScenarioInput) => compareWithGuide(input, onprem, evidence);
+const rowOf = ({rows}: GuideComparison, tier: string) => rows.find((row) => row.tier === tier);
+const reasonKinds = (comparison: GuideComparison, tier: string) =>
+  rowOf(comparison, tier)?.reasons.map(({kind}) => kind);
+const mismatchKinds = ({mismatches}: GuideComparison) => mismatches.map(({kind}) => kind);
+
+describe("an XL fleet in three regions", () => {
+  const input = {clusters: 800, machines: 20_000, regions};
+  const comparison = compare(input);
+
+  // NKP + Cluster API Advanced Scaling Guide, "Tier: XL". The first three rows are per region.
+  test.each([
+    ["control-plane", 3 * 80, 3 * 120],
+    ["etcd", 3 * 80, 3 * 80],
+    ["platform", 3 * 192, 3 * 384],
+    ["fleet", 48, 72]
+  ])("has the guide's vCPU for %s", (tier, low, high) => {
+    expect(rowOf(comparison, tier)?.guide?.vcpu).toBeGreaterThanOrEqual(low);
+    expect(rowOf(comparison, tier)?.guide?.vcpu).toBeLessThanOrEqual(high);
+  });
+
+  test("has the guide's scale tier, etcd members and object storage", () => {
+    expect(comparison.scaleTier).toBe("XL");
+    expect(rowOf(comparison, "etcd")?.guide).toMatchObject({vms: 3 * 5, memoryGiB: 3 * 320});
+    expect(rowOf(comparison, "object-storage")?.guide?.objectTB).toSatisfy((tb: number) => tb >= 50 && tb <= 100);
+  });
+
+  test("tells a missing capability from pods that run on other nodes", () => {
+    expect(reasonKinds(comparison, "thanos")).toEqual(["scope"]);
+    expect(reasonKinds(comparison, "etcd")).toEqual(["placement"]);
+    expect(reasonKinds(comparison, "control-plane")).toEqual(["redundancy", "load", "measurement"]);
+  });
+
+  test("is like for like only after its components are matched", () => {
+    expect(mismatchKinds(comparison)).toEqual(["components", "etcd-members"]);
+    const matched = compare({...input, ...comparison.matchingChanges});
+    expect(matched.mismatches).toEqual([]);
+    expect(matched.matchingChanges).toEqual({});
+  });
+
+  test("is the same whichever sizing method the plan selects", () => {
+    expect(compare({...input, basis: "guide"}).rows).toEqual(comparison.rows);
+  });
+});
+
+describe("the comparison", () => {
+  test("has the guide's Small design at the bottom of its range", () => {
+    // "Tier: Small": 3 control plane nodes with 4 vCPU and 16 GB, and 2 observability workers of the same size.
+    const comparison = compare({clusters: 1, machines: 5});
+    expect(comparison.scaleTier).toBe("Small");
+    expect(comparison.guide.totals).toMatchObject({vms: 5, vcpu: 20, memoryGiB: 80});
+  });
+
+  test("reports that the guide's design exceeds a limit", () => {
+    // The guide's 15,000 machines per region are more than the 12,500 VMs of a Prism Central.
+    expect(mismatchKinds(compare({clusters: 1_800, machines: 45_000, regions}))).toContain("limit");
+  });
+
+  test("reports another platform, and no etcd members for a managed control plane", () => {
+    const eks = {clusters: 90, provider: "aws", managedControlPlane: true} as const;
+    expect(mismatchKinds(compareWithGuide(eks, aws))).toEqual(["platform"]);
+  });
+
+  test.each(scaleTierPresets)("explains every tier of $label, and adds up", ({input}) => {
+    const comparison = compare(input);
+    expect(comparison.rows.filter(({tier, reasons}) => tier && !reasons.length)).toEqual([]);
+    expect(JSON.stringify([comparison.summary, comparison.rows.map(({reasons}) => reasons)])).not.toMatch(
+      /NaN|∞|undefined/
+    );
+    for (const method of sizingMethods) {
+      const {plan} = comparison[method];
+      expect(sum(comparison.rows, (row) => row[method]?.vcpu)).toBe(plan.bought?.totals.vcpu.plan);
+      expect(sum(comparison.rows, (row) => row[method]?.monthly)).toBeCloseTo(
+        explain(plan, onprem, "cost.eachMonth.plan").value,
+        0
+      );
+    }
+  });
+});
