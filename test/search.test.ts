@@ -71,7 +71,7 @@ test("standard terms lead to the right place first", () => {
       RTO: /^limits#failures$|^setting outageMinutes$/,
       PDF: /^memo$/,
       compare: /^memo$/,
-      checklist: /^configuration#plan$/,
+      checklist: /^configuration#checklist$/,
       HPA: /^workload#control-plane$/
     })
   ).toEqual([]);
@@ -97,6 +97,7 @@ test("glossary terms lead to the right place", () => {
       layout: /^layouts$/,
       "calculated sizing": /^setting basis$/,
       guide: /^measurements#guides$/,
+      "guide vs calculated": /^measurements#guides$/,
       "scale tier": /^measurements#guides$/,
       "required today": /^index#bill$|^memo#order$/,
       "reserve now": /^growth$/,

@@ -16,5 +16,5 @@ export function knownIssueTable({knownFixes}: Operations): HTMLElement {
     "Fixed in": since ?? "",
     Action: fix
   }));
-  return table("Known issues by version", rows, {few: 6, id: "fixes", ids: knownFixes.map(({id}) => `fix-${id}`)});
+  return table("Known issues by version", rows, {few: 6, ids: knownFixes.map(({id}) => `fix-${id}`)});
 }

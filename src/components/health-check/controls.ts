@@ -8,14 +8,14 @@ import {save} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
 
 /**
- * Creates an input for `view` that shows and closes the sample.
+ * Creates an input that shows and closes the sample.
  *
  * @param fileInput the box for the user's files; loading or clearing files closes the sample
  */
 export function sampleInput(fileInput: HTMLElement & {value: LoadedFiles}): HTMLElement & {value: boolean} {
   const note = el("span", "");
   const toggle = button("", () => update(!root.value));
-  const root = Object.assign(el("div", {id: "sample"}, note, toggle), {value: false});
+  const root = Object.assign(el("div", "", note, toggle), {value: false});
 
   function update(isShown: boolean): void {
     root.value = isShown;

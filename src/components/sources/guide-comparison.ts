@@ -2,14 +2,8 @@
 
 import {buildBom} from "../../lib/bom/bom.js";
 import {type BomGroup, type BomTotals, describeSizes, sumLines} from "../../lib/bom/groups.js";
-import {
-  type ByMethod,
-  type ComparisonRow,
-  compareWithGuide,
-  type GuideComparison,
-  type SizingMethod,
-  sizingMethods
-} from "../../lib/compare/guide-comparison.js";
+import {type ComparisonRow, compareWithGuide, type GuideComparison} from "../../lib/compare/guide-comparison.js";
+import {type ByMethod, type SizingMethod, sizingMethods} from "../../lib/compare/guide-designs.js";
 import type {Reason} from "../../lib/compare/guide-reasons.js";
 import {tcoLabel} from "../../lib/cost/cost.js";
 import type {Forecast} from "../../lib/risk/overview.js";

@@ -1,34 +1,19 @@
 /** Compares the guide's design for a fleet with its calculated sizing, BOM tier by BOM tier. */
 
 import {greatest, sum} from "d3-array";
-import {type Bom, buildBom, type TierId, tierName} from "../bom/bom.js";
-import {type BomGroup, type BomTotals, groupBom, sumLines} from "../bom/groups.js";
+import {type TierId, tierName} from "../bom/bom.js";
 import {describeSwitch, optionalTierIds} from "../bom/switches.js";
 import type {Catalog} from "../catalog/tables.js";
-import {tierGroups} from "../catalog/vocabulary.js";
-import {hardwareOf, type Plan, plan} from "../plan/plan.js";
+import {hardwareOf} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {limitUsed} from "../sizing/limits.js";
-import {displayCurrency, formatAmount} from "../text/currency.js";
+import {formatAmount} from "../text/currency.js";
 import {formatList, formatNumber, formatPercent, tierName as scaleTierName} from "../text/format.js";
 import type {Evidence} from "../verify/evidence.js";
+import {type ByMethod, buildDesigns, type Design, pairTiers, sizingMethods, type TierPair} from "./guide-designs.js";
 import {countEtcdMembers, explainClusterCount, explainTier, isCapability, type Reason} from "./guide-reasons.js";
 
-export const sizingMethods = ["guide", "calculated"] as const;
-export type SizingMethod = (typeof sizingMethods)[number];
-export type ByMethod<Value> = Readonly<Record<SizingMethod, Value>>;
-
-export interface Design {
-  readonly input: ScenarioInput;
-  readonly plan: Plan;
-  readonly bom: Bom;
-  readonly totals: BomTotals;
-}
-
-/** One BOM tier, or one cost that belongs to no tier. A side is `undefined` if that design does not have it. */
-export interface ComparisonRow extends ByMethod<BomGroup | undefined> {
-  readonly name: string;
-  readonly tier: TierId | undefined;
+export interface ComparisonRow extends TierPair {
   readonly reasons: readonly Reason[];
 }
 
@@ -60,13 +45,10 @@ export function compareWithGuide(
   catalog: Catalog,
   evidence: readonly Evidence[] = []
 ): GuideComparison {
-  const designs = {
-    guide: buildDesign({...input, basis: "guide"}, catalog),
-    calculated: buildDesign({...input, basis: "demand"}, catalog)
-  };
+  const designs = buildDesigns(input, catalog);
   const scaleTier = scaleTierName(designs.guide.plan.tier.id);
 
-  const rows = pairGroups(designs).map((row) => ({...row, reasons: explainTier(row, designs, evidence)}));
+  const rows = pairTiers(designs).map((row) => ({...row, reasons: explainTier(row, designs, evidence)}));
   return {
     ...designs,
     scaleTier,
@@ -76,25 +58,6 @@ export function compareWithGuide(
     mismatches: findMismatches(designs, rows),
     matchingChanges: findMatchingChanges(designs, rows)
   };
-}
-
-function buildDesign(input: ScenarioInput, catalog: Catalog): Design {
-  const planned = plan(input, catalog);
-  const bom = buildBom(planned, {currency: displayCurrency(input)});
-  return {input, plan: planned, bom, totals: sumLines(bom.lines)};
-}
-
-function pairGroups(designs: ByMethod<Design>): Omit<ComparisonRow, "reasons">[] {
-  const guideGroups = groupBom(designs.guide.bom, "tier");
-  const calculatedGroups = groupBom(designs.calculated.bom, "tier");
-  const keys = new Set([...tierGroups.map(({id}) => id), ...[...guideGroups, ...calculatedGroups].map(({key}) => key)]);
-
-  return [...keys].flatMap((key) => {
-    const guide = guideGroups.find((group) => group.key === key);
-    const calculated = calculatedGroups.find((group) => group.key === key);
-    const either = guide ?? calculated;
-    return either ? {name: either.name, tier: either.tier, guide, calculated} : [];
-  });
 }
 
 function summarize(scaleTier: string, designs: ByMethod<Design>, rows: readonly ComparisonRow[]): string[] {

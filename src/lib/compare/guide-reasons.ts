@@ -10,7 +10,7 @@ import {describeConstraint} from "../plan/summary.js";
 import {isBeyondLarge} from "../sizing/guide.js";
 import {formatCount, formatList, formatNumber, formatPercent, formatShort} from "../text/format.js";
 import type {Evidence} from "../verify/evidence.js";
-import type {ByMethod, ComparisonRow, Design} from "./guide-comparison.js";
+import type {ByMethod, Design, TierPair} from "./guide-designs.js";
 
 export interface Reason {
   readonly kind: "count" | "scope" | "placement" | "redundancy" | "load" | "measurement" | "estimate";
@@ -52,11 +52,7 @@ export function explainClusterCount({guide, calculated}: Designs, catalog: Catal
   return [reason(`${guideRule} Calculated sizing checks each limit. ${constraint}`.trim())];
 }
 
-export function explainTier(
-  row: Omit<ComparisonRow, "reasons">,
-  designs: Designs,
-  evidence: readonly Evidence[]
-): Reason[] {
+export function explainTier(row: TierPair, designs: Designs, evidence: readonly Evidence[]): Reason[] {
   const {tier, guide, calculated} = row;
   if (!tier) return [];
   if ([guide, calculated].every((group) => !group || group.lines.every(({item}) => item === "Managed service")))

@@ -1,7 +1,8 @@
 import {readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {compareWithGuide, type GuideComparison, sizingMethods} from "../../../src/lib/compare/guide-comparison.js";
+import {compareWithGuide, type GuideComparison} from "../../../src/lib/compare/guide-comparison.js";
+import {sizingMethods} from "../../../src/lib/compare/guide-designs.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {scaleTierPresets} from "../../../src/lib/scenario/scale-tiers.js";

@@ -1,0 +1,51 @@
+/** Sizes one scenario with both sizing methods, and pairs the tiers of the two BOMs. */
+
+import {type Bom, buildBom, type TierId} from "../bom/bom.js";
+import {type BomGroup, type BomTotals, groupBom, sumLines} from "../bom/groups.js";
+import type {Catalog} from "../catalog/tables.js";
+import {tierGroups} from "../catalog/vocabulary.js";
+import {type Plan, plan} from "../plan/plan.js";
+import type {ScenarioInput} from "../scenario/fields.js";
+import {displayCurrency} from "../text/currency.js";
+
+export const sizingMethods = ["guide", "calculated"] as const;
+export type SizingMethod = (typeof sizingMethods)[number];
+export type ByMethod<Value> = Readonly<Record<SizingMethod, Value>>;
+
+export interface Design {
+  readonly plan: Plan;
+  readonly bom: Bom;
+  readonly totals: BomTotals;
+}
+
+/** One BOM tier, or one cost that belongs to no tier. A side is `undefined` if that design does not have it. */
+export interface TierPair extends ByMethod<BomGroup | undefined> {
+  readonly name: string;
+  readonly tier: TierId | undefined;
+}
+
+export function buildDesigns(input: ScenarioInput, catalog: Catalog): ByMethod<Design> {
+  return {
+    guide: buildDesign({...input, basis: "guide"}, catalog),
+    calculated: buildDesign({...input, basis: "demand"}, catalog)
+  };
+}
+
+function buildDesign(input: ScenarioInput, catalog: Catalog): Design {
+  const planned = plan(input, catalog);
+  const bom = buildBom(planned, {currency: displayCurrency(input)});
+  return {plan: planned, bom, totals: sumLines(bom.lines)};
+}
+
+export function pairTiers(designs: ByMethod<Design>): TierPair[] {
+  const guideGroups = groupBom(designs.guide.bom, "tier");
+  const calculatedGroups = groupBom(designs.calculated.bom, "tier");
+  const keys = new Set([...tierGroups.map(({id}) => id), ...[...guideGroups, ...calculatedGroups].map(({key}) => key)]);
+
+  return [...keys].flatMap((key) => {
+    const guide = guideGroups.find((group) => group.key === key);
+    const calculated = calculatedGroups.find((group) => group.key === key);
+    const either = guide ?? calculated;
+    return either ? {name: either.name, tier: either.tier, guide, calculated} : [];
+  });
+}
