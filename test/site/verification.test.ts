@@ -10,6 +10,7 @@ import {lines, lookOn, written} from "../own-cluster.js";
 import {folderOfTest} from "../temporary.js";
 import {headlineOf, visit} from "./browser.js";
 import {open, reload} from "./settled.js";
+import {violations} from "./violations.js";
 
 function loadSnapshot(page: Page, text: string): Promise<void> {
   const file = {name: "headroom-cluster.txt", mimeType: "text/plain", buffer: Buffer.from(text)};
@@ -62,7 +63,7 @@ test("Health check, Limits and the Overview report the same capacities", async (
   const mine = (await page.locator("#room tbody b").allTextContents()).slice(0, 4);
   const address = await page.evaluate(() => location.href);
   expect(mine).toContain(`${/Capacity: (\d+)/.exec(await headlineOf(page))?.[1]} clusters`);
-  for (const path of ["pages/limits", ""]) {
+  for (const path of ["", "pages/limits"]) {
     await open(page, address.replace("pages/verification", path));
     for (const capacity of mine)
       await expect.poll(() => page.locator("#observablehq-main").textContent(), {message: path}).toContain(capacity);
@@ -129,6 +130,7 @@ test("the sample shows a full result, and leaves the user's plan and files as th
     await page.getByRole("button", {name: "Show sample result"}).click();
     await expect.poll(() => headlineOf(page)).toMatch(/^Sample: /);
     await expect.poll(() => page.locator(".review").count()).toBe(5);
+    expect(await violations(page)).toEqual([]);
     expect(await page.locator("#sample").textContent()).toContain("synthetic");
     expect(await page.locator(".scenario").isVisible()).toBe(false);
     await page.getByRole("button", {name: "Close sample"}).click();
@@ -159,15 +161,17 @@ test.each([
 test("an assumed machine count or provider is labeled, and a detected one is not", async () => {
   const {page, problems} = await visit("pages/verification");
   const assumed = () => page.locator(".key-figures > :has(.assumed) dt").allTextContents();
+  await loadSnapshot(page, written(lines.filter((line) => !line.includes("nutanix"))));
+  await expect.poll(assumed).toEqual(["Provider"]);
+  await expect.poll(() => page.locator("#room").textContent()).toContain("VMs per Prism Central (assumed provider)");
+
+  await page.getByRole("button", {name: "Clear files"}).click();
   await loadSnapshot(page, readFileSync("test/fixtures/snapshots/eks-managed-pools.txt", "utf8"));
   await expect.poll(assumed).toEqual(["Machines"]);
 
   await page.getByRole("button", {name: "Clear files"}).click();
-  await loadSnapshot(page, written(lines.filter((line) => !line.includes("nutanix"))));
-  await expect.poll(assumed).toEqual(["Provider"]);
-
   await loadSnapshot(page, written(lines));
-  await expect.poll(assumed).toEqual([]);
+  await expect.poll(() => new URL(page.url()).searchParams.get("machines")).toBe("3100");
   await reload(page); // a link omits the default provider
   await page.locator("#room").waitFor();
   expect(await page.locator("#assumptions .caveats").count()).toBe(0);

@@ -48,8 +48,12 @@ export function explainClusterCount({guide, calculated}: Designs, catalog: Catal
   const guideRule = isBeyondLarge(id)
     ? `The guide puts up to ${rule(`${id}-clusters`)} clusters and ${rule("xl-machines")} machines on each.`
     : "The guide sets the count by scale tier.";
-  const constraint = describeConstraint(calculated.plan);
-  return [reason(`${guideRule} Calculated sizing checks each limit. ${constraint}`.trim())];
+  const {regions} = calculated.plan.management;
+  const isOnePerRegion = regions.length > 1 && regions.every(({managementClusters}) => managementClusters === 1);
+  const calculatedRule = isOnePerRegion
+    ? "Calculated sizing places one in each region."
+    : `Calculated sizing checks each limit. ${describeConstraint(calculated.plan)}`.trim();
+  return [reason(guideRule), reason(calculatedRule)];
 }
 
 export function explainTier(row: TierPair, designs: Designs, evidence: readonly Evidence[]): Reason[] {
