@@ -32,7 +32,7 @@ test("providerChecks(plan) picks the size of Prism Central by VMs, not by tier",
     "Prism Central: Small (default)",
     "Prism Central: Large",
     "Prism Central: Large",
-    "Prism Central: X-Large or several Prism Centrals"
+    "Prism Central: X-Large or multiple instances"
   ]);
 });
 

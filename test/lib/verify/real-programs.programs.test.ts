@@ -47,7 +47,7 @@ test("what S001's fio command writes is refused with what to do instead", () => 
   const options = ["--name=etcd-test", "--rw=randrw", "--bs=4k", "--size=1m", `--directory=${folder}`];
   execFileSync("fio", [...options, "--output-format=json", `--output=${output}`], {stdio: "ignore"});
   expect(() => readFio(readFileSync(output, "utf8"))).toThrowErrorMatchingInlineSnapshot(
-    `[Error: job etcd-test reads: etcd only writes, with --rw=write --fdatasync=1]`
+    `[Error: job etcd-test includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1]`
   );
 });
 
@@ -99,14 +99,14 @@ test("a real Prometheus answers every query, and its answers are held against a 
         .map(({query, problem}) => `${query.id}: ${problem}`)
     ).toMatchInlineSnapshot(`
       [
-        "etcd-rtt: no data: nothing that was scraped has this metric",
-        "etcd-memory: no data: nothing that was scraped has this metric",
-        "api-cpu: no data: nothing that was scraped has this metric",
-        "api-read-p99: no data: nothing that was scraped has this metric",
-        "api-list-p99: is NaN: nothing happened in the time asked for",
-        "prometheus-memory: no data: nothing that was scraped has this metric",
-        "prometheus-cpu: no data: nothing that was scraped has this metric",
-        "series-per-cluster: no data: nothing that was scraped has this metric",
+        "etcd-rtt: no data: no scrape target exposes this metric",
+        "etcd-memory: no data: no scrape target exposes this metric",
+        "api-cpu: no data: no scrape target exposes this metric",
+        "api-read-p99: no data: no scrape target exposes this metric",
+        "api-list-p99: NaN: no activity in the query window",
+        "prometheus-memory: no data: no scrape target exposes this metric",
+        "prometheus-cpu: no data: no scrape target exposes this metric",
+        "series-per-cluster: no data: no scrape target exposes this metric",
       ]
     `);
     expect(measured.reconcilers.map(({label, measured}) => [label, (measured ?? 0) > 0])).toEqual([
