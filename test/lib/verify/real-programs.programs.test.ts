@@ -6,7 +6,7 @@ import type {AddressInfo} from "node:net";
 import {join} from "node:path";
 import {setTimeout as sleep} from "node:timers/promises";
 import {promisify} from "node:util";
-import {expect, test} from "vitest";
+import {expect, onTestFinished, test} from "vitest";
 import {freePort, inWorkspace, startServer, type Workspace} from "../../../scripts/laboratory/processes.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {measuredAgainst} from "../../../src/lib/verify/compare.js";
@@ -47,7 +47,7 @@ test("what S001's fio command writes is refused with what to do instead", () => 
   const options = ["--name=etcd-test", "--rw=randrw", "--bs=4k", "--size=1m", `--directory=${folder}`];
   execFileSync("fio", [...options, "--output-format=json", `--output=${output}`], {stdio: "ignore"});
   expect(() => readFio(readFileSync(output, "utf8"))).toThrowErrorMatchingInlineSnapshot(
-    `[Error: job etcd-test reads: etcd only writes, with --rw=write --fdatasync=1]`
+    `[Error: job etcd-test includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1]`
   );
 });
 
@@ -59,10 +59,13 @@ test("the script that asks Prometheus is one that bash and shellcheck accept", (
 });
 
 test("a Prometheus that does not answer is said in every answer", async () => {
-  const [answers] = await ask("http://127.0.0.1:1");
+  const server = createServer((request) => request.socket.destroy()).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const [answers] = await ask(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   expect(answers?.size).toBe(queries.length);
   for (const answer of answers?.values() ?? [])
-    expect(answer).toEqual({error: "Prometheus says: Prometheus did not answer"});
+    expect(answer).toEqual({error: "Prometheus error: Prometheus did not respond"});
 }, 120_000);
 
 test("a real Prometheus answers every query, and its answers are held against a plan", async () => {
@@ -96,19 +99,19 @@ test("a real Prometheus answers every query, and its answers are held against a 
         .map(({query, problem}) => `${query.id}: ${problem}`)
     ).toMatchInlineSnapshot(`
       [
-        "etcd-rtt: no data: nothing that was scraped has this metric",
-        "etcd-memory: no data: nothing that was scraped has this metric",
-        "api-cpu: no data: nothing that was scraped has this metric",
-        "api-read-p99: no data: nothing that was scraped has this metric",
-        "api-list-p99: is NaN: nothing happened in the time asked for",
-        "prometheus-memory: no data: nothing that was scraped has this metric",
-        "prometheus-cpu: no data: nothing that was scraped has this metric",
-        "series-per-cluster: no data: nothing that was scraped has this metric",
+        "etcd-rtt: no data: no scrape target exposes this metric",
+        "etcd-memory: no data: no scrape target exposes this metric",
+        "api-cpu: no data: no scrape target exposes this metric",
+        "api-read-p99: no data: no scrape target exposes this metric",
+        "api-list-p99: NaN: no activity in the query window",
+        "prometheus-memory: no data: no scrape target exposes this metric",
+        "prometheus-cpu: no data: no scrape target exposes this metric",
+        "series-per-cluster: no data: no scrape target exposes this metric",
       ]
     `);
     expect(measured.reconcilers.map(({label, measured}) => [label, (measured ?? 0) > 0])).toEqual([
-      ["Reconciles of topology/cluster", true],
-      ["Reconciles of machine", true]
+      ["Reconcile rate (topology/cluster)", true],
+      ["Reconcile rate (machine)", true]
     ]);
     expect(asInputs(measured.values, fleet, {clusters: 300})).toMatchObject({
       clusters: 12,
