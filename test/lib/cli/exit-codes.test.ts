@@ -8,7 +8,7 @@ test("the help has the five exit codes, and its page has the same table", () => 
     .split("\n")
     .map((line) => /^ {2}(\d) {2}(.+)$/.exec(line)?.slice(1) ?? []);
   expect(rows.map(([code]) => code)).toEqual(["0", "1", "2", "3", "4"]);
-  const page = readFileSync("docs/command-line.md", "utf8").replaceAll("`", "");
+  const page = readFileSync("docs/cli.md", "utf8").replaceAll("`", "");
   const table = [...page.matchAll(/^\| (\d) \| (.+) \|$/gm)].map(([, code, meaning]) => [code, meaning]);
   expect(table).toEqual(rows);
 });
