@@ -1,4 +1,4 @@
-// Makes the changes that docs/architecture.md describes, to a copy of the model, and plans with them.
+// Makes the changes that docs/contributing/architecture.md describes, to a copy of the model, and plans with them.
 
 import {readFileSync, rmSync} from "node:fs";
 import {resolve} from "node:path";

@@ -28,8 +28,8 @@ test("src/lib has the folders of the order, and no others", () => {
   expect(folders.map(({name}) => name).sort()).toEqual(order.flat().sort());
 });
 
-test("docs/architecture.md has the folders in this order, each with a module to read first", () => {
-  const text = readFileSync("docs/architecture.md", "utf8");
+test("architecture.md has the folders in this order, each with a module to read first", () => {
+  const text = readFileSync("docs/contributing/architecture.md", "utf8");
   const rows = [...text.matchAll(/^\| `(\w+)` \| .* \| `([\w/.-]+)` \|$/gm)];
   expect(rows.map(([, folder]) => folder)).toEqual(order.flat());
   const first = rows.map(([, folder, module = ""]) => (module.includes("/") ? module : `${lib}/${folder}/${module}`));
