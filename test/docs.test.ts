@@ -4,11 +4,15 @@ import {expect, test} from "vitest";
 import {readFormula, workOut} from "../src/lib/model/arithmetic.js";
 import {explain} from "../src/lib/plan/explain.js";
 import {plan} from "../src/lib/plan/plan.js";
+import {outputOf} from "./cli-files.js";
 import {helpText} from "./help.js";
 import {catalog} from "./library.js";
 import {aws as priced} from "./priced.js";
 
-const documents = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "data/README.md", ...markdownIn("docs")];
+const ARCHITECTURE = "docs/contributing/architecture.md";
+
+const readmes = ["README.md", "data/README.md", "data/providers/README.md"];
+const documents = [...readmes, "CONTRIBUTING.md", "CHANGELOG.md", ...markdownIn("docs")];
 
 test("documents link to files that are there", () => {
   const links = documents.flatMap((file) =>
@@ -18,8 +22,29 @@ test("documents link to files that are there", () => {
   expect(links.filter(({file, target}) => !existsSync(join(dirname(file), target)))).toEqual([]);
 });
 
+test("links to sections lead to a heading", () => {
+  const links = documents.flatMap((file) =>
+    [...readFileSync(file, "utf8").matchAll(/\]\(([^)#:]*)#([^)]+)\)/g)].map(([, path, anchor = ""]) => ({
+      file,
+      target: path ? join(dirname(file), path) : file,
+      anchor
+    }))
+  );
+  expect(links.length).toBeGreaterThan(20);
+  expect(links.filter(({target, anchor}) => !listAnchors(target).includes(anchor))).toEqual([]);
+});
+
+test("the README's sample BOM is what its command prints", async () => {
+  const readme = readFileSync("README.md", "utf8");
+  const [, command = ""] = readme.match(/^npm run --silent headroom -- (.+)$/m) ?? [];
+  const [, sample] = readme.match(/```text\n([^`]+)\n```/) ?? [];
+  const output = await outputOf(`${command} --format table`);
+  const [printed = "no BOM"] = output.match(/^Bill of materials.*?^Required today [^\n]*/ms) ?? [];
+  expect(sample).toBe(printed);
+});
+
 test("README names the vCPU that the plan and the guide have", () => {
-  const pattern = /for (\d+) clusters with ([\d,]+) machines comes to (\d+) vCPU; a common sizing guide says (\d+)/;
+  const pattern = /For (\d+) clusters with ([\d,]+) machines, Headroom calculates (\d+) vCPU, .* recommends (\d+)/;
   const said = readFileSync("README.md", "utf8").match(pattern) ?? [];
   const [clusters = 0, machines = 0, vcpu, guide] = said.slice(1).map((digits) => Number(digits.replace(",", "")));
   const {bases} = plan({clusters, machines}, catalog);
@@ -29,7 +54,7 @@ test("README names the vCPU that the plan and the guide have", () => {
 test("model.md has the figures of its plan, and its arithmetic leads to them", () => {
   const planned = plan({clusters: 300, machines: 6_000, priceBook: "aws"}, priced);
   const text = readFileSync("docs/model.md", "utf8");
-  const rows = [...text.matchAll(/^\| [^|]+ \|([^|]*)\| ([\d,]+(?:\.(\d+))?)[ \w]* \| `(.+)` \|$/gm)];
+  const rows = [...text.matchAll(/^\| [^|]+ \|([^|]*)\| \$?([\d,]+(?:\.(\d+))?)[ \w]* \| `(.+)` \|$/gm)];
   expect(rows).toHaveLength(text.match(/` \|$/gm)?.length ?? Number.NaN);
   for (const [, arithmetic = "", said = "", decimals = "", path = ""] of rows) {
     const {value} = explain(planned, priced, path);
@@ -39,7 +64,7 @@ test("model.md has the figures of its plan, and its arithmetic leads to them", (
 });
 
 test("architecture.md names only places that are there", () => {
-  const text = readFileSync("docs/architecture.md", "utf8");
+  const text = readFileSync(ARCHITECTURE, "utf8");
   const named = [...text.matchAll(/`([\w.*-]+\/[\w./*-]*)`/g)].map(([, place = ""]) => place);
   expect(named.length).toBeGreaterThan(50);
   expect(named.filter((place) => !isThere(place))).toEqual([]);
@@ -57,21 +82,21 @@ test("workflows hash files and run scripts that are there", () => {
 
 test("architecture.md answers a newcomer's questions with no more files than promised, all of them there", () => {
   const most = {
-    "change a constant": 1,
-    "change a formula": 1,
-    "change a sentence": 1,
-    "add a field": 2,
-    "change a default": 1,
-    "add a limit": 2,
-    "add a component": 1,
-    "add a notice": 2,
-    "add a provider": 1,
-    "add a price book": 1,
-    "add a generated file": 1,
-    "add a page": 2,
-    "add a command": 4
+    "Change a parameter": 1,
+    "Change a formula": 1,
+    "Change a message": 1,
+    "Add a setting": 2,
+    "Change a default": 1,
+    "Add a limit": 2,
+    "Add a component": 1,
+    "Add a notice": 2,
+    "Add a provider": 1,
+    "Add a price book": 1,
+    "Add a generated file": 1,
+    "Add a page": 2,
+    "Add a command": 4
   };
-  const rows = [...readFileSync("docs/architecture.md", "utf8").matchAll(/^\| (\w+ an? [\w ]+) \| (.*) \|$/gm)];
+  const rows = [...readFileSync(ARCHITECTURE, "utf8").matchAll(/^\| (\w+ an? [\w ]+) \| (.*) \|$/gm)];
   expect(rows.map(([, question]) => question)).toEqual(Object.keys(most));
   for (const [, question = "", answer = ""] of rows) {
     const files = [...answer.matchAll(/`([\w-]+\/[\w./-]+\.\w+)`/g)].map(([, file = ""]) => file);
@@ -99,6 +124,14 @@ function isThere(place: string): boolean {
   return readdirSync(folder).some((name) =>
     rest.startsWith("/") ? existsSync(folder + name + rest) : name.endsWith(rest)
   );
+}
+
+/** Returns the anchors of a Markdown file: its explicit ids, and its headings as GitHub converts them. */
+function listAnchors(file: string): string[] {
+  const text = readFileSync(file, "utf8");
+  const ids = [...text.matchAll(/ id="([^"]+)"/g)].map(([, id = ""]) => id);
+  const headings = [...text.matchAll(/^#+ (.+)$/gm)].map(([, heading = ""]) => heading.toLowerCase());
+  return [...ids, ...headings.map((heading) => heading.replace(/[^\w -]/g, "").replaceAll(" ", "-"))];
 }
 
 function markdownIn(folder: string): string[] {
