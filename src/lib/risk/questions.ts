@@ -4,6 +4,7 @@ import type {ReserveNow} from "../growth/reserve.js";
 import type {DesignZone, SliderKind} from "../plan/design-zones.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import type {SliderRange} from "../scenario/slider-range.js";
+import type {FleetInput, FleetSummary} from "../sweep/fleet-summary.js";
 import type {GrowthRisk} from "./growth-risk.js";
 import type {LayoutsAhead} from "./layouts-ahead.js";
 import type {Forecast, OverviewDetails} from "./overview.js";
@@ -20,6 +21,7 @@ export interface RiskSetting {
 }
 
 export type Question =
+  | {readonly about: "fleets"; readonly fleets: readonly FleetInput[]; readonly isPriced: boolean}
   | {readonly about: "risk"}
   | {readonly about: "outcome"; readonly outcome: Outcome}
   | ({readonly about: "growth"} & SeenFrom)
@@ -40,6 +42,7 @@ export interface Answers {
   readonly outcome: ReturnType<typeof outcomeAnswer>;
   readonly growth: GrowthRisk;
   readonly zones: readonly DesignZone[];
+  readonly fleets: readonly FleetSummary[];
   readonly forecast: Forecast;
   readonly overview: OverviewDetails;
   readonly layouts: LayoutsAhead;

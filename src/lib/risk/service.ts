@@ -5,6 +5,7 @@ import {describeReserveNow} from "../growth/reserve.js";
 import {once} from "../model/once.js";
 import {findDesignZones} from "../plan/design-zones.js";
 import {completeScenario} from "../scenario/scenario.js";
+import {summarizeFleets} from "../sweep/fleet-summary.js";
 import type {Drawn} from "./drawn-answers.js";
 import type {Answers, Question, RiskSetting, Subject} from "./questions.js";
 
@@ -41,6 +42,7 @@ export function riskService(tables: RiskTables): RiskService {
       return (await import("./layouts-ahead.js")).layoutsAhead(input, catalog, question.today);
     if (question.about === "zones")
       return findDesignZones(completeScenario(input, catalog), question.kind, question.range, catalog);
+    if (question.about === "fleets") return summarizeFleets(input, question.fleets, catalog, question.isPriced);
     const ahead = grown(input, catalog, question.today);
     if (question.about === "forecast") return (await import("./overview.js")).summarizeForecast(ahead);
     if (question.about === "overview") return (await import("./overview.js")).computeOverviewDetails(ahead);

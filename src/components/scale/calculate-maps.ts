@@ -1,0 +1,107 @@
+/** Calculates the whole map and its close-up, coarse first and then with more detail in each step. */
+
+import {growthPath} from "../../lib/growth/growth-path.js";
+import type {FleetPoint, FleetSummary} from "../../lib/sweep/fleet-summary.js";
+import {
+  type AreaOf,
+  type ColorMode,
+  costAreas,
+  countAreas,
+  limitAreas,
+  type MapArea
+} from "../../lib/sweep/map-areas.js";
+import {closeUpAxes, type MapAxes, wholeMapAxes} from "../../lib/sweep/map-axes.js";
+import {type CellPosition, coarseFleets, fillGrid, fleetKey} from "../../lib/sweep/map-grid.js";
+import type {LivePlan} from "../live-plan.js";
+import {today} from "../today.js";
+import {plannerFor} from "./fleet-planner.js";
+
+export interface AreaCell extends CellPosition {
+  readonly area: MapArea;
+  readonly isOverLimit: boolean;
+}
+
+export interface AreaMap {
+  readonly axes: MapAxes;
+  readonly cells: readonly AreaCell[];
+}
+
+export interface CalculatedMaps {
+  readonly whole: AreaMap;
+  readonly closeUp: AreaMap;
+  /** The fleets whose plans the two maps are based on. */
+  readonly fleets: readonly FleetPoint[];
+  readonly isComplete: boolean;
+}
+
+/** Returns the axes of both maps, without any cells. */
+export function emptyMaps({plan}: LivePlan, baseline: FleetPoint): CalculatedMaps {
+  const path = growthPath(plan.scenario, today());
+  return {
+    whole: {axes: wholeMapAxes(path), cells: []},
+    closeUp: {axes: closeUpAxes(path, baseline), cells: []},
+    fleets: [],
+    isComplete: false
+  };
+}
+
+/** Yields both maps after each step, until they are complete or the signal aborts. */
+export async function* calculateMaps(
+  live: LivePlan,
+  baseline: FleetPoint,
+  mode: ColorMode,
+  signal: AbortSignal
+): AsyncGenerator<CalculatedMaps> {
+  const {whole, closeUp} = emptyMaps(live, baseline);
+  const planner = plannerFor(live);
+  const options = {channel: "map", isPriced: mode === "cost", signal};
+
+  const used = new Map<string, FleetPoint>();
+  const lookUp = (fleet: FleetPoint) => {
+    const summary = planner.lookUp(fleet, options.isPriced);
+    if (summary) used.set(fleetKey(fleet), fleet);
+    return summary;
+  };
+
+  // The coarse grid comes first, because it sets the range of the cost bands.
+  const coarse = coarseFleets(whole.axes);
+  await planner.plan(coarse, options);
+  const samples = coarse.flatMap((fleet) => lookUp(fleet) ?? []);
+  const areas = areasFor(mode, samples, live);
+
+  while (!signal.aborted) {
+    const wholeStep = fillAreas(whole.axes, lookUp, areas.whole);
+    const closeUpStep = fillAreas(closeUp.axes, lookUp, areas.closeUp);
+    const missing = [...closeUpStep.missing, ...wholeStep.missing];
+
+    yield {whole: wholeStep, closeUp: closeUpStep, fleets: [...used.values()], isComplete: !missing.length};
+    if (!missing.length) return;
+    await planner.plan(missing, options);
+  }
+}
+
+function areasFor(
+  mode: ColorMode,
+  samples: readonly FleetSummary[],
+  {plan, currency}: LivePlan
+): Record<"whole" | "closeUp", AreaOf> {
+  const regions = plan.scenario.regions.length;
+  if (mode === "count") return {whole: countAreas(regions, true), closeUp: countAreas(regions, false)};
+
+  const areaOf = mode === "limit" ? limitAreas() : costAreas(samples, currency);
+  return {whole: areaOf, closeUp: areaOf};
+}
+
+function fillAreas(
+  axes: MapAxes,
+  lookUp: (fleet: FleetPoint) => FleetSummary | undefined,
+  areaOf: AreaOf
+): AreaMap & {readonly missing: readonly FleetPoint[]} {
+  const classify = (summary: FleetSummary) => `${areaOf(summary).label}/${Boolean(summary.problem)}`;
+  const {cells, missing} = fillGrid(axes, lookUp, classify);
+  return {
+    axes,
+    missing,
+    cells: cells.map(({sample, ...cell}) => ({...cell, area: areaOf(sample), isOverLimit: Boolean(sample.problem)}))
+  };
+}

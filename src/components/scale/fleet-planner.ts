@@ -1,0 +1,70 @@
+/** Plans many fleet sizes in two workers, and remembers the results for as long as the other settings stay the same. */
+
+import type {Catalog} from "../../lib/catalog/tables.js";
+import {growthPath, type PlannedMonth} from "../../lib/growth/growth-path.js";
+import {once} from "../../lib/model/once.js";
+import type {ScenarioInput} from "../../lib/scenario/fields.js";
+import {completeScenario} from "../../lib/scenario/scenario.js";
+import {type FleetPoint, type FleetSummary, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
+import {fleetKey} from "../../lib/sweep/map-grid.js";
+import {ask, createWorkerQueue} from "../draws.js";
+import type {LivePlan} from "../live-plan.js";
+import {today} from "../today.js";
+
+const workers = [createWorkerQueue(), createWorkerQueue()] as const;
+
+/** Small batches keep both workers busy, and let an outdated calculation stop soon. */
+const BATCH_SIZE = 12;
+const REMEMBERED_SETTINGS = 8;
+
+interface PlanOptions {
+  /** A later request on the same channel replaces this one. */
+  readonly channel: string;
+  readonly isPriced: boolean;
+  readonly signal?: AbortSignal;
+}
+
+export class FleetPlanner {
+  readonly #settings: ScenarioInput;
+  readonly #summaries = new Map<string, FleetSummary>();
+
+  constructor(settings: ScenarioInput) {
+    this.#settings = settings;
+  }
+
+  /** Returns the result for a fleet, or `undefined` if it has not been planned yet. */
+  lookUp(fleet: FleetPoint, isPriced: boolean): FleetSummary | undefined {
+    const summary = this.#summaries.get(fleetKey(fleet));
+    return isPriced && !summary?.bom ? undefined : summary;
+  }
+
+  /** Plans the fleets that are not known yet. It stops early if the signal aborts. */
+  async plan(fleets: readonly FleetPoint[], {channel, isPriced, signal}: PlanOptions): Promise<void> {
+    const waiting = fleets.filter((fleet) => !this.lookUp(fleet, isPriced));
+    const running = workers.map(async (worker) => {
+      while (waiting.length && !signal?.aborted) {
+        const batch = waiting.splice(0, BATCH_SIZE).map(({clusters, machines}) => ({clusters, machines}));
+        const summaries = await ask(worker, channel, this.#settings, {about: "fleets", fleets: batch, isPriced});
+        for (const summary of summaries)
+          if (!this.lookUp(summary, true)) this.#summaries.set(fleetKey(summary), summary);
+      }
+    });
+    await Promise.all(running);
+  }
+}
+
+/** Returns the same planner for all scenarios that differ only in fleet size. */
+export const plannerFor: (live: LivePlan) => FleetPlanner = once(
+  ({input}: LivePlan) => new FleetPlanner(withoutFleetSize(input)),
+  ({input, catalog}) => [catalog, JSON.stringify(withoutFleetSize(input))],
+  REMEMBERED_SETTINGS
+);
+
+/** Plans each month of a scenario's growth path. */
+export async function planGrowthPath(input: ScenarioInput, catalog: Catalog): Promise<PlannedMonth[]> {
+  const scenario = completeScenario(input, catalog);
+  const path = growthPath(scenario, today());
+  const fleets = path.map(({clusters, machines, classes}) => ({clusters, machines, classes}));
+  const summaries = await ask(workers[0], "path", scenario, {about: "fleets", fleets, isPriced: false});
+  return summaries.map((summary, month) => ({...summary, date: path[month]?.date ?? ""}));
+}

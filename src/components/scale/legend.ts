@@ -1,0 +1,35 @@
+/** Assigns a color to each area of the maps, and lists the colors in a legend. */
+
+import {group, sort} from "d3-array";
+import {el} from "../dom.js";
+import type {AreaCell} from "./calculate-maps.js";
+
+/** The CSS color of each legend entry, in legend order. */
+export type Palette = ReadonlyMap<string, string>;
+
+const CATEGORY_COLORS = 8;
+
+export function createPalette(cells: readonly AreaCell[]): Palette {
+  const entries = sort(
+    group(cells, ({area}) => area.legend),
+    ([, [first]]) => first?.area.level ?? 0
+  );
+  return new Map(
+    entries.map(([legend, [first]], index) => {
+      const level = first?.area.level;
+      return [legend, level === undefined ? `var(--category-${index % CATEGORY_COLORS})` : `var(--scale-${level})`];
+    })
+  );
+}
+
+export function mapLegend(title: string, palette: Palette, hasOverLimit: boolean): HTMLElement {
+  const key = (name: string, swatch: HTMLElement) => el("span", "", swatch, name);
+  return el(
+    "p",
+    "legend",
+    el("span", "", `${title}:`),
+    [...palette].map(([name, color]) => key(name, el("i", {class: "area", style: `background: ${color}`}))),
+    hasOverLimit && key("Over a limit", el("i", "area over-limit")),
+    key("Scale tier boundary", el("i", "line tier-boundary"))
+  );
+}

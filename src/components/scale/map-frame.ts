@@ -1,0 +1,82 @@
+/** Converts between fleets, cells and pixels for one map at one width. */
+
+import * as Plot from "@observablehq/plot";
+import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
+import type {MapAxes} from "../../lib/sweep/map-axes.js";
+import type {CellPosition} from "../../lib/sweep/map-grid.js";
+
+export type MapKind = "whole" | "close-up";
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** A rectangle in pixels. */
+export interface Box {
+  readonly left: number;
+  readonly top: number;
+  readonly right: number;
+  readonly bottom: number;
+}
+
+export interface MapFrame {
+  readonly kind: MapKind;
+  readonly axes: MapAxes;
+  readonly width: number;
+  readonly height: number;
+  /** The area inside the axes. */
+  readonly bounds: Box;
+  readonly x: Plot.Scale;
+  readonly y: Plot.Scale;
+}
+
+const margins = {left: 46, top: 24, right: 18, bottom: 40};
+const heights: Readonly<Record<MapKind, {readonly min: number; readonly max: number}>> = {
+  whole: {min: 380, max: 560},
+  "close-up": {min: 280, max: 340}
+};
+const HEIGHT_PER_WIDTH = 0.68;
+
+export function createFrame(kind: MapKind, axes: MapAxes, width: number): MapFrame {
+  const {min, max} = heights[kind];
+  const height = Math.round(Math.max(min, Math.min(max, HEIGHT_PER_WIDTH * width)));
+  const bounds = {left: margins.left, top: margins.top, right: width - margins.right, bottom: height - margins.bottom};
+
+  const type = kind === "whole" ? "log" : "linear";
+  const domainOf = (stops: readonly number[]) => [stops[0], stops.at(-1)];
+  const x = Plot.scale({x: {type, domain: domainOf(axes.clusters), range: [bounds.left, bounds.right]}});
+  const y = Plot.scale({y: {type, domain: domainOf(axes.machines), range: [bounds.bottom, bounds.top]}});
+  return {kind, axes, width, height, bounds, x, y};
+}
+
+export function pointOf({x, y}: MapFrame, {clusters, machines}: FleetPoint): Point {
+  return {x: x.apply(clusters), y: y.apply(machines)};
+}
+
+/** Returns the fleet size at a pixel, which is not rounded. */
+export function fleetAtPoint({x, y}: MapFrame, point: Point): FleetPoint {
+  return {clusters: x.invert?.(point.x), machines: y.invert?.(point.y)};
+}
+
+export function boxOfCell({axes, x, y}: MapFrame, {column, row}: CellPosition): Box {
+  return {
+    left: x.apply(axes.clusters[column - 1]),
+    top: y.apply(axes.machines[row]),
+    right: x.apply(axes.clusters[column]),
+    bottom: y.apply(axes.machines[row - 1])
+  };
+}
+
+export function boxAround({x, y}: Point, width: number, height: number): Box {
+  return {left: x - width / 2, top: y - height / 2, right: x + width / 2, bottom: y + height / 2};
+}
+
+export function overlaps(a: Box, b: Box): boolean {
+  return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+}
+
+export function contains({left, top, right, bottom}: Box, {x, y}: Point): boolean {
+  const tolerance = 0.01;
+  return x >= left - tolerance && x <= right + tolerance && y >= top - tolerance && y <= bottom + tolerance;
+}

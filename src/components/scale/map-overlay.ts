@@ -1,0 +1,124 @@
+/** Draws what moves over a map: the fleet, its growth path, the baseline and the cursor. It is redrawn on every frame of a drag. */
+
+import {svg} from "htl";
+import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
+import type {MapAxes} from "../../lib/sweep/map-axes.js";
+import {type CellPosition, fleetAt, fleetKey} from "../../lib/sweep/map-grid.js";
+import {boxOfCell, contains, fleetAtPoint, type MapFrame, type Point, pointOf} from "./map-frame.js";
+
+export interface MapOverlay {
+  /** The fleet of each month, starting with today's. */
+  readonly path: readonly FleetPoint[];
+  readonly baseline: FleetPoint;
+  /** The lettered points on the path. */
+  readonly events?: readonly (FleetPoint & {readonly letter: string})[];
+  /** The part of the map that the close-up shows. */
+  readonly closeUp?: MapAxes;
+}
+
+const EVENT_RADIUS = 9;
+const TAG = {width: 70, height: 20, distance: 46};
+
+export function overlayMarks(frame: MapFrame, {path, baseline, events = [], closeUp}: MapOverlay): SVGElement[] {
+  const [fleet = baseline] = path;
+  const isVisible = (point: Point) => contains(frame.bounds, point);
+  const points = path.map((month) => pointOf(frame, month)).filter(isVisible);
+  const here = pointOf(frame, fleet);
+  const before = pointOf(frame, baseline);
+
+  const marks = [
+    closeUp && closeUpOutline(frame, closeUp),
+    pathLine(points),
+    fleetKey(baseline) !== fleetKey(fleet) && isVisible(before) && baselineRing(before, frame),
+    frame.kind === "whole" && isVisible(here) && fleetTag(here, frame),
+    isVisible(here) &&
+      svg`<circle class="fleet-dot" cx=${here.x} cy=${here.y} r="6" stroke="var(--bg)" stroke-width="2" />`,
+    ...eventMarkers(frame, events)
+  ];
+  return marks.filter((mark) => mark instanceof SVGElement);
+}
+
+/** Returns the places that the overlay's texts cover, so that the map's own labels can avoid them. */
+export function markedFleets(frame: MapFrame, {path, baseline}: MapOverlay): FleetPoint[] {
+  const [fleet = baseline] = path;
+  const centers = [
+    frame.kind === "whole" && tagCenter(pointOf(frame, fleet), frame),
+    frame.kind === "close-up" && baselineLabelCenter(pointOf(frame, baseline))
+  ].filter((center) => center !== false);
+  const covered = centers.flatMap(({x, y}) => [-25, 0, 25].map((dx) => fleetAtPoint(frame, {x: x + dx, y})));
+  return [...path, baseline, ...covered];
+}
+
+/** Outlines a cell, with a dot on the fleet that it stands for. */
+export function cursorMark(frame: MapFrame, cell: CellPosition): SVGElement {
+  const {left, top, right, bottom} = boxOfCell(frame, cell);
+  const {x, y} = pointOf(frame, fleetAt(frame.axes, cell));
+  return svg`<g stroke="var(--ink)" stroke-width="1.5">
+    <rect x=${left} y=${top} width=${right - left} height=${bottom - top} fill="var(--bg)" fill-opacity="0.35" />
+    <circle cx=${x} cy=${y} r="3" fill="var(--bg)" />
+  </g>`;
+}
+
+function pathLine(points: readonly Point[]): SVGElement {
+  const line = points.map(({x, y}) => `${x},${y}`).join(" ");
+  return svg`<g fill="none" stroke-linecap="round" stroke-linejoin="round">
+    <polyline points=${line} stroke="var(--bg)" stroke-width="6" />
+    <polyline points=${line} stroke="var(--ink)" stroke-width="2.5" />
+  </g>`;
+}
+
+function baselineLabelCenter({x, y}: Point): Point {
+  return {x: x + 34, y: y + 10};
+}
+
+function baselineRing(point: Point, {kind}: MapFrame): SVGElement {
+  const {x, y} = baselineLabelCenter(point);
+  const label = svg`<text x=${x} y=${y} dy="0.32em" stroke="var(--bg)" stroke-width="3" stroke-linejoin="round" paint-order="stroke">Baseline</text>`;
+  return svg`<g>
+    <circle cx=${point.x} cy=${point.y} r="4.5" fill="var(--bg)" stroke="var(--ink)" stroke-width="2" />
+    ${kind === "close-up" ? label : null}
+  </g>`;
+}
+
+/** The tag sits below and to the right of the dot, where a growth path does not go, but always inside the map. */
+function tagCenter({x, y}: Point, {bounds}: MapFrame): Point {
+  const hasRoomBelow = y + TAG.distance + TAG.height / 2 < bounds.bottom;
+  return {
+    x: Math.min(x + TAG.distance, bounds.right - TAG.width / 2),
+    y: hasRoomBelow ? y + TAG.distance : y - TAG.distance
+  };
+}
+
+function fleetTag(point: Point, frame: MapFrame): SVGElement {
+  const {x, y} = tagCenter(point, frame);
+  return svg`<g>
+    <line x1=${point.x} y1=${point.y} x2=${x} y2=${y} stroke="var(--ink)" />
+    <rect x=${x - TAG.width / 2} y=${y - TAG.height / 2} width=${TAG.width} height=${TAG.height} rx=${TAG.height / 2} />
+    <text x=${x} y=${y} dy="0.32em" fill="var(--bg)" font-weight="700">Your fleet</text>
+  </g>`;
+}
+
+/** Draws the events' letters, except those that would cover the one before them. */
+function eventMarkers(frame: MapFrame, events: NonNullable<MapOverlay["events"]>): SVGElement[] {
+  const markers: (Point & {readonly letter: string})[] = [];
+  for (const event of events) {
+    const point = pointOf(frame, event);
+    const previous = markers.at(-1);
+    const isClear = !previous || Math.hypot(point.x - previous.x, point.y - previous.y) > 1.5 * EVENT_RADIUS;
+    if (isClear && contains(frame.bounds, point)) markers.push({...point, letter: event.letter});
+  }
+  return markers.map(
+    ({x, y, letter}) => svg`<g transform=${`translate(${x},${y})`}>
+      <circle r=${EVENT_RADIUS} stroke="var(--bg)" stroke-width="1.5" />
+      <text dy="0.34em" fill="var(--bg)" font-size="11" font-weight="700">${letter}</text>
+    </g>`
+  );
+}
+
+function closeUpOutline({x, y, axes, bounds}: MapFrame, closeUp: MapAxes): SVGElement {
+  const left = x.apply(Math.max(closeUp.clusters[0] ?? 0, axes.clusters[0] ?? 1));
+  const bottom = y.apply(Math.max(closeUp.machines[0] ?? 0, axes.machines[0] ?? 1));
+  const right = Math.min(bounds.right, x.apply(closeUp.clusters.at(-1)));
+  const top = Math.max(bounds.top, y.apply(closeUp.machines.at(-1)));
+  return svg`<path d=${`M${left},${top}H${right}V${bottom}H${left}Z`} fill="none" stroke="var(--ink)" stroke-opacity="0.55" />`;
+}

@@ -1,0 +1,146 @@
+/** Describes the Plot of one map: its colored cells, the scale tiers, labels and axes. */
+
+import * as Plot from "@observablehq/plot";
+import {svg} from "htl";
+import type {Tier} from "../../lib/catalog/schemas.js";
+import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
+import {formatNumber} from "../../lib/text/format.js";
+import type {AreaCell} from "./calculate-maps.js";
+import type {Palette} from "./legend.js";
+import {type MapFrame, pointOf} from "./map-frame.js";
+import {placeLabels} from "./map-labels.js";
+
+export interface MapContent {
+  readonly cells: readonly AreaCell[];
+  readonly palette: Palette;
+  readonly tiers: readonly Tier[];
+  /** The fleets that will be marked on the map, which labels avoid. */
+  readonly markedFleets: readonly FleetPoint[];
+}
+
+/** The page dims the marks of this class while they are stale. */
+const className = "calculated";
+
+/** @param overlay is drawn on top, and can be updated without drawing the map again */
+export function mapPlot(frame: MapFrame, content: MapContent, overlay: SVGElement): Plot.PlotOptions {
+  const {kind, axes, width, height, bounds} = frame;
+  const {cells, palette, tiers, markedFleets} = content;
+  const labels = placeLabels(frame, cells, tiers, markedFleets);
+  const areaLabels = labels.filter(({isTier}) => !isTier);
+  const tierLabels = labels.filter(({isTier}) => isTier);
+  const overLimit = cells.filter(({isOverLimit}) => isOverLimit);
+
+  const edges = {
+    x1: ({column}: AreaCell) => axes.clusters[column - 1],
+    x2: ({column}: AreaCell) => axes.clusters[column],
+    y1: ({row}: AreaCell) => axes.machines[row - 1],
+    y2: ({row}: AreaCell) => axes.machines[row]
+  };
+  const cell = {...edges, className, shapeRendering: "crispEdges"};
+  const divider = {className, stroke: "var(--bg)"};
+  const text = {
+    x: "clusters",
+    y: "machines",
+    text: "text",
+    fill: ({isOnDark}: {readonly isOnDark: boolean}) => (isOnDark ? "white" : "currentColor")
+  };
+  const hatchId = `over-limit-${kind}`;
+  const scaleNote = kind === "whole" ? " (log scale)" : "";
+
+  return {
+    width,
+    height,
+    marginLeft: bounds.left,
+    marginTop: bounds.top,
+    marginRight: width - bounds.right,
+    marginBottom: height - bounds.bottom,
+    x: {...frame.x, label: `Workload clusters${scaleNote}`, tickFormat: formatNumber, ticks: clusterTicks(frame)},
+    y: {...frame.y, label: `Machines${scaleNote}`, tickFormat: formatThousands, ticks: machineTicks(frame)},
+    color: {type: "identity"},
+    marks: [
+      () => hatchPattern(hatchId),
+      Plot.rect(cells, {...cell, fill: ({area}: AreaCell) => palette.get(area.legend)}),
+      Plot.rect(overLimit, {...cell, fill: `url(#${hatchId})`}),
+      Plot.ruleY(cellsBeforeDivider(cells, 0, 1), {...divider, x1: edges.x1, x2: edges.x2, y: edges.y2}),
+      Plot.ruleX(cellsBeforeDivider(cells, 1, 0), {...divider, y1: edges.y1, y2: edges.y2, x: edges.x2}),
+      tiers.map((tier) => Plot.line(tierBoundary(tier, frame), {strokeWidth: 1, strokeDasharray: "4 3", clip: true})),
+      () => invalidCorner(frame),
+      Plot.frame({anchor: "left", stroke: "var(--edge)"}),
+      Plot.frame({anchor: "bottom", stroke: "var(--edge)"}),
+      Plot.text(areaLabels, {...text, className}),
+      Plot.text(tierLabels, {...text, fontSize: 13, fontWeight: 700}),
+      () => overlay
+    ]
+  };
+}
+
+function formatThousands(value: number): string {
+  if (value >= 1e6) return `${formatNumber(value / 1e6)}M`;
+  return value >= 1e3 ? `${formatNumber(value / 1e3)}k` : formatNumber(value);
+}
+
+const NARROW_WIDTH = 600;
+const PIXELS_PER_LINEAR_TICK = {x: 90, y: 50};
+
+/** Returns the grid lines that start with some digits, such as 20 and 200 for "2". */
+function stopsStartingWith(stops: readonly number[], digits: readonly string[]): number[] {
+  return stops.filter((stop) => digits.includes(String(stop).replace(/0+$/, "")));
+}
+
+function clusterTicks({kind, axes, width}: MapFrame): number[] | number {
+  if (kind === "close-up") return Math.min(width / PIXELS_PER_LINEAR_TICK.x, axes.clusters.length - 1);
+  return stopsStartingWith(axes.clusters, width < NARROW_WIDTH ? ["1"] : ["1", "2", "5"]);
+}
+
+function machineTicks({kind, axes, height}: MapFrame): number[] | number {
+  if (kind === "close-up") return Math.min(height / PIXELS_PER_LINEAR_TICK.y, axes.machines.length - 1);
+  return stopsStartingWith(axes.machines, ["1", "25", "5"]);
+}
+
+/** Returns the cells whose neighbor in one direction has the same color but belongs to another area. */
+function cellsBeforeDivider(cells: readonly AreaCell[], columns: number, rows: number): AreaCell[] {
+  const areas = new Map(cells.map(({column, row, area}) => [`${column}/${row}`, area]));
+  return cells.filter(({column, row, area}) => {
+    const neighbor = areas.get(`${column + columns}/${row + rows}`);
+    return neighbor?.legend === area.legend && neighbor.label !== area.label;
+  });
+}
+
+/** Returns the upper and right edge of a tier. The tiers are nested, because a fleet takes the higher of its two tiers. */
+function tierBoundary({clustersTo, machinesTo}: Tier, {axes}: MapFrame): [number, number][] {
+  const [left = 1] = axes.clusters;
+  const [bottom = 1] = axes.machines;
+  if (clustersTo === null || machinesTo === null || clustersTo <= left || machinesTo <= bottom) return [];
+  return [
+    [left, machinesTo],
+    [clustersTo, machinesTo],
+    [clustersTo, bottom]
+  ];
+}
+
+function hatchPattern(id: string): SVGElement {
+  return svg`<defs><pattern id=${id} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+    <rect width="6" height="6" fill="var(--short)" fill-opacity="0.45" /><rect width="1.2" height="6" fill="var(--warm)" />
+  </pattern></defs>`;
+}
+
+/** The space that the note in the invalid corner requires along the bottom edge, in pixels. */
+const NOTE_WIDTH = 150;
+
+/** Covers the part of the map below the diagonal, where a fleet would have fewer machines than clusters. */
+function invalidCorner(frame: MapFrame): SVGElement | null {
+  const {axes, bounds} = frame;
+  const from = Math.max(axes.clusters[0] ?? 1, axes.machines[0] ?? 1);
+  const to = Math.min(axes.clusters.at(-1) ?? 1, axes.machines.at(-1) ?? 1);
+  if (from >= to) return null;
+
+  const start = pointOf(frame, {clusters: from, machines: from});
+  const end = pointOf(frame, {clusters: to, machines: to});
+  const right = bounds.right + 1;
+  const outline = `M${start.x},${bounds.bottom}V${start.y}L${end.x},${end.y}H${right}V${bounds.bottom}Z`;
+  const note = svg`<text text-anchor="end" fill="var(--soft)" y=${bounds.bottom - 22}>
+    <tspan x=${bounds.right}>Fewer machines</tspan><tspan x=${bounds.right} dy="14">than clusters</tspan>
+  </text>`;
+  const hasNote = frame.kind === "whole" && bounds.right - start.x > NOTE_WIDTH;
+  return svg`<g><path d=${outline} fill="var(--bg)" />${hasNote ? note : null}</g>`;
+}

@@ -1,0 +1,118 @@
+/** One interactive map. The pointer or the arrow keys move a cursor over its cells, and a click or Enter selects a fleet. */
+
+import {svg} from "htl";
+import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
+import {type CellPosition, findCell, fleetAt, hasCell} from "../../lib/sweep/map-grid.js";
+import {chart} from "../chart.js";
+import {el} from "../dom.js";
+import type {AreaMap} from "./calculate-maps.js";
+import {createFrame, fleetAtPoint, type MapFrame, type MapKind} from "./map-frame.js";
+import {cursorMark, type MapOverlay, markedFleets, overlayMarks} from "./map-overlay.js";
+import {type MapContent, mapPlot} from "./map-plot.js";
+
+export interface MapViewOptions {
+  readonly kind: MapKind;
+  /** The accessible name of the map. */
+  readonly name: string;
+  /** Receives the fleet under the cursor, or `undefined` when the cursor leaves. */
+  readonly onPoint: (fleet: FleetPoint | undefined) => void;
+  readonly onSelect: (fleet: FleetPoint) => void;
+}
+
+export interface MapDrawing extends AreaMap, Pick<MapContent, "palette" | "tiers"> {
+  readonly title: string;
+}
+
+export interface MapView {
+  readonly element: HTMLElement;
+  readonly draw: (drawing: MapDrawing) => void;
+  /** Moves the fleet and its path without drawing the cells again. */
+  readonly showOverlay: (overlay: MapOverlay) => void;
+}
+
+const arrowKeys: Readonly<Record<string, CellPosition>> = {
+  ArrowLeft: {column: -1, row: 0},
+  ArrowRight: {column: 1, row: 0},
+  ArrowDown: {column: 0, row: -1},
+  ArrowUp: {column: 0, row: 1}
+};
+
+export function mapView({kind, name, onPoint, onSelect}: MapViewOptions): MapView {
+  let frame: MapFrame | undefined;
+  let overlay: MapOverlay | undefined;
+  let cursor: CellPosition | undefined;
+
+  const fleetLayer = svg`<g></g>`;
+  const cursorLayer = svg`<g></g>`;
+  const layers = svg`<g>${fleetLayer}${cursorLayer}</g>` as SVGGElement;
+  const element = el("div", {
+    class: "scale-map",
+    role: "application",
+    tabindex: "0",
+    "aria-label": name,
+    "aria-description": "Use the arrow keys to compare fleet sizes, and press Enter to select one."
+  });
+
+  function draw({title, axes, ...content}: MapDrawing): void {
+    if (JSON.stringify(axes) !== JSON.stringify(frame?.axes)) moveCursor(undefined);
+    const figure = chart(title, (width) => {
+      frame = createFrame(kind, axes, width);
+      drawOverlay();
+      return mapPlot(frame, {...content, markedFleets: overlay ? markedFleets(frame, overlay) : []}, layers);
+    });
+    element.replaceChildren(figure);
+  }
+
+  function showOverlay(next: MapOverlay): void {
+    overlay = next;
+    drawOverlay();
+  }
+
+  function drawOverlay(): void {
+    if (frame && overlay) fleetLayer.replaceChildren(...overlayMarks(frame, overlay));
+  }
+
+  function moveCursor(next: CellPosition | undefined): void {
+    if (!frame || (next?.column === cursor?.column && next?.row === cursor?.row)) return;
+    cursor = next;
+    cursorLayer.replaceChildren(cursor ? cursorMark(frame, cursor) : "");
+    onPoint(cursor && fleetAt(frame.axes, cursor));
+  }
+
+  function select(cell: CellPosition | undefined): void {
+    if (frame && cell) onSelect(fleetAt(frame.axes, cell));
+    moveCursor(undefined);
+  }
+
+  function cellUnder({clientX, clientY}: MouseEvent): CellPosition | undefined {
+    const matrix = layers.getScreenCTM();
+    if (!frame || !matrix) return undefined;
+    const fleet = fleetAtPoint(frame, new DOMPoint(clientX, clientY).matrixTransform(matrix.inverse()));
+    return fleet.machines >= fleet.clusters ? findCell(frame.axes, fleet) : undefined;
+  }
+
+  /** Moves the cursor by one cell. It starts from the cell of the current fleet. */
+  function step({column, row}: CellPosition): void {
+    const [fleet] = overlay?.path ?? [];
+    const from = cursor ?? (frame && fleet && findCell(frame.axes, fleet));
+    if (!frame || !from) return;
+    const next = {column: from.column + column, row: from.row + row};
+    moveCursor(hasCell(frame.axes, next) ? next : from);
+  }
+
+  element.addEventListener("pointermove", (event) => moveCursor(cellUnder(event)));
+  element.addEventListener("pointerleave", () => moveCursor(undefined));
+  element.addEventListener("blur", () => moveCursor(undefined));
+  element.addEventListener("click", (event) => select(cellUnder(event)));
+  element.addEventListener("keydown", (event) => {
+    if (event.target !== element || event.altKey || event.ctrlKey || event.metaKey) return;
+    const direction = arrowKeys[event.key];
+    if (direction) step(direction);
+    else if (cursor && (event.key === "Enter" || event.key === " ")) select(cursor);
+    else if (cursor && event.key === "Escape") moveCursor(undefined);
+    else return;
+    event.preventDefault();
+  });
+
+  return {element, draw, showOverlay};
+}

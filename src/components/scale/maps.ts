@@ -1,0 +1,166 @@
+/**
+ * Ties the two maps, their legend and the readout together. The elements last as long as the page, so that a slider drag only
+ * moves the fleet across them. The cells are calculated again once the scenario has settled.
+ */
+
+import {scaleMapCsv} from "../../lib/export/scale-map.js";
+import {growthPath} from "../../lib/growth/growth-path.js";
+import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
+import type {ColorMode} from "../../lib/sweep/map-areas.js";
+import {formatCount} from "../../lib/text/format.js";
+import {messageOf} from "../../lib/text/parse.js";
+import {button, el, segmentedControl} from "../dom.js";
+import {fileName, save} from "../files.js";
+import type {LivePlan} from "../live-plan.js";
+import {change, debounced} from "../scenario.js";
+import {today} from "../today.js";
+import {type CalculatedMaps, calculateMaps, emptyMaps} from "./calculate-maps.js";
+import {type FleetPlanner, plannerFor} from "./fleet-planner.js";
+import {letteredEvents, type PlannedPath} from "./growth-events.js";
+import {createPalette, mapLegend} from "./legend.js";
+import {mapView} from "./map-view.js";
+import {describeFleet, fleetReadout} from "./readout.js";
+
+export interface ScaleState {
+  readonly live: LivePlan;
+  readonly baseline: LivePlan;
+  readonly path: PlannedPath | undefined;
+}
+
+const modeNames: Readonly<Record<ColorMode, string>> = {
+  count: "Management clusters",
+  limit: "Closest limit",
+  cost: "Cost"
+};
+
+const figureNames: Readonly<Record<ColorMode, string>> = {...modeNames, cost: "Amortized monthly cost"};
+
+export class ScaleMaps {
+  readonly legend = el("div", "map-legend");
+  readonly status = el("small", "map-status");
+  readonly readout = el("div", "readout");
+  readonly modeControl = segmentedControl("Color by", modeNames, "count", (mode) => this.#setMode(mode));
+  readonly exportButton = button("Export map (CSV)", () => this.#export());
+
+  readonly #handlers = {
+    onPoint: (fleet: FleetPoint | undefined) => this.#point(fleet),
+    onSelect: (fleet: FleetPoint) => this.#select(fleet)
+  };
+  readonly whole = mapView({kind: "whole", name: "Scale map", ...this.#handlers});
+  readonly closeUp = mapView({kind: "close-up", name: "Close-up of the growth path", ...this.#handlers});
+
+  #state: ScaleState | undefined;
+  #mode: ColorMode = "count";
+  #pointed: FleetPoint | undefined;
+  #calculation = new AbortController();
+  /** The maps on screen, and the planner whose settings they are for. */
+  #drawn: {readonly maps: CalculatedMaps; readonly planner: FleetPlanner | undefined} | undefined;
+
+  /** Shows the page's current state. It is fast enough to run on every frame. */
+  show(state: ScaleState): void {
+    const {live, baseline} = state;
+    const hasChanged = live !== this.#state?.live || baseline !== this.#state.baseline;
+    this.#state = state;
+    this.#showOverlays(state);
+    if (!hasChanged) return;
+
+    this.readout.replaceChildren(fleetReadout(live, this.#pointed));
+    if (!this.#drawn) this.#draw(state, emptyMaps(live, baseline.plan.scenario), undefined);
+    if (this.#drawn?.planner !== plannerFor(live)) {
+      this.#calculation.abort();
+      this.#showProgress("stale", "Calculating…");
+    } else this.#showProgress("waiting");
+
+    debounced(live).then(() => {
+      if (live === this.#state?.live) this.#calculate();
+    });
+  }
+
+  async #calculate(): Promise<void> {
+    if (!this.#state) return;
+    const {live, baseline} = this.#state;
+    this.#calculation.abort();
+    this.#calculation = new AbortController();
+    const {signal} = this.#calculation;
+
+    try {
+      for await (const maps of calculateMaps(live, baseline.plan.scenario, this.#mode, signal)) {
+        if (signal.aborted) return;
+        this.#draw(this.#state, maps, plannerFor(live));
+        if (maps.isComplete) this.#showProgress("complete", formatCount(maps.fleets.length, "calculated plans"));
+        else this.#showProgress("waiting", "Refining…");
+      }
+    } catch (error) {
+      if (!signal.aborted) this.#showProgress("stale", `Could not calculate the map: ${messageOf(error)}.`);
+    }
+  }
+
+  #draw(state: ScaleState, maps: CalculatedMaps, planner: FleetPlanner | undefined): void {
+    this.#drawn = {maps, planner};
+    const cells = [...maps.whole.cells, ...maps.closeUp.cells];
+    const palette = createPalette(cells);
+    const {tiers} = state.live.catalog;
+    const name = figureNames[this.#mode];
+    const hasOverLimit = cells.some(({isOverLimit}) => isOverLimit);
+
+    this.#showOverlays(state);
+    this.whole.draw({...maps.whole, palette, tiers, title: `${name} by fleet size`});
+    this.closeUp.draw({...maps.closeUp, palette, tiers, title: `${name} along the growth path`});
+    this.legend.replaceChildren(mapLegend(name, palette, hasOverLimit));
+  }
+
+  #showOverlays({live, baseline, path}: ScaleState): void {
+    const overlay = {path: growthPath(live.plan.scenario, today()), baseline: baseline.plan.scenario};
+    const closeUp = this.#drawn?.maps.closeUp.axes;
+    this.whole.showOverlay({...overlay, ...(closeUp && {closeUp})});
+    this.closeUp.showOverlay({...overlay, events: path?.input === live.input ? letteredEvents(path.value) : []});
+  }
+
+  /** A stale map is for other settings, and is dimmed. A waiting map is correct, but is about to gain detail or move. */
+  #showProgress(progress: "stale" | "waiting" | "complete", text?: string): void {
+    for (const element of [this.whole.element, this.closeUp.element, this.legend]) {
+      element.classList.toggle("stale", progress === "stale");
+      element.ariaBusy = progress === "complete" ? null : "true";
+    }
+    this.exportButton.disabled = progress !== "complete";
+    if (text !== undefined) this.status.textContent = text;
+  }
+
+  #setMode(mode: ColorMode): void {
+    this.#mode = mode;
+    for (const option of this.modeControl.querySelectorAll("button"))
+      option.ariaPressed = String(option.value === mode);
+    this.#showProgress("stale", "Calculating…");
+    this.#calculate();
+  }
+
+  #point(fleet: FleetPoint | undefined): void {
+    this.#pointed = fleet;
+    this.readout.ariaLive = fleet ? "polite" : null; // a slider drag would otherwise be announced twice
+    if (this.#state) this.readout.replaceChildren(fleetReadout(this.#state.live, fleet));
+  }
+
+  #select(fleet: FleetPoint): void {
+    const hasProfiles = Boolean(this.#state?.live.input.classes?.length);
+    const message = `Fleet set to ${describeFleet(fleet)}${hasProfiles ? ", without cluster profiles" : ""}.`;
+    change({...fleet, classes: undefined}, message);
+  }
+
+  /** Downloads every plan behind the maps. They are priced first, which only the cost map has done already. */
+  async #export(): Promise<void> {
+    const {maps, planner} = this.#drawn ?? {};
+    if (!this.#state || !maps || !planner || this.exportButton.ariaBusy) return;
+    const {plan, currency} = this.#state.live;
+    const label = this.exportButton.textContent;
+
+    Object.assign(this.exportButton, {ariaBusy: "true", textContent: "Pricing plans…"});
+    try {
+      await planner.plan(maps.fleets, {channel: "export", isPriced: true});
+      const summaries = maps.fleets.flatMap((fleet) => planner.lookUp(fleet, true) ?? []);
+      save(fileName("scale-map", plan.scenario, "csv"), scaleMapCsv(summaries, currency), "text/csv");
+    } catch (error) {
+      this.status.textContent = `Could not export the map: ${messageOf(error)}.`;
+    }
+    Object.assign(this.exportButton, {ariaBusy: null, textContent: label});
+  }
+}

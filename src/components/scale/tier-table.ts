@@ -1,0 +1,201 @@
+/** The five scale tiers side by side, each with calculated sizing and the guide's. The figures come from a data loader. */
+
+import type {ScaleTierRow} from "../../data/scale-tier-table.js";
+import {diskPath, explainWithBom} from "../../lib/bom/explain.js";
+import type {Tier} from "../../lib/catalog/schemas.js";
+import type {Catalog} from "../../lib/catalog/tables.js";
+import {once} from "../../lib/model/once.js";
+import {plan} from "../../lib/plan/plan.js";
+import {fields, type ScenarioInput} from "../../lib/scenario/fields.js";
+import {optionText} from "../../lib/scenario/link.js";
+import {runsOn} from "../../lib/scenario/runs-on.js";
+import {type ScaleTierPreset, scaleTierPresets} from "../../lib/scenario/scale-tiers.js";
+import {completeScenario} from "../../lib/scenario/scenario.js";
+import {tierNamed} from "../../lib/sizing/guide.js";
+import {platformIdOf} from "../../lib/sizing/platform.js";
+import {type Currency, formatMoney} from "../../lib/text/currency.js";
+import {formatCount, formatNumber, upperFirst} from "../../lib/text/format.js";
+import {button, type Child, el} from "../dom.js";
+import {show} from "../explain.js";
+import type {LivePlan} from "../live-plan.js";
+import {openScenario} from "../scenario.js";
+import {number, scrolling} from "../table.js";
+import {describeFleet} from "./readout.js";
+
+interface TierColumn {
+  readonly preset: ScaleTierPreset;
+  readonly tier: Tier;
+  readonly calculated: ScaleTierRow;
+  readonly guide: ScaleTierRow;
+}
+
+type Figure = {[Key in keyof ScaleTierRow]: ScaleTierRow[Key] extends number ? Key : never}[keyof ScaleTierRow];
+
+/**
+ * Returns the table, with the current fleet's tier marked. It is built again only when that tier or the currency changes.
+ *
+ * @param catalog the tables with the price book that the loader used
+ */
+export const tierTable: (rows: readonly ScaleTierRow[], catalog: Catalog, live: LivePlan) => HTMLElement = once(
+  buildTierTable,
+  (rows, catalog, {plan, currency}) => [rows, catalog, `${plan.tier.id} ${currency.code} ${currency.rate}`],
+  1
+);
+
+function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: LivePlan): HTMLElement {
+  const {currency} = live;
+  const columns = scaleTierPresets.flatMap((preset): TierColumn[] => {
+    const rowOf = (method: string) => rows.find((row) => row.tier === preset.id && row.method === method);
+    const calculated = rowOf("demand");
+    const guide = rowOf("guide");
+    return calculated && guide ? [{preset, tier: tierNamed(preset.id, catalog), calculated, guide}] : [];
+  });
+  const isCurrent = ({tier}: TierColumn) => tier.id === live.plan.tier.id;
+
+  const row = (heading: string, content: (column: TierColumn) => Child, className = "") =>
+    el(
+      "tr",
+      className,
+      el("th", {scope: "row"}, heading),
+      columns.map((column) => el("td", isCurrent(column) ? "current" : "", content(column)))
+    );
+  const figureRow = (heading: string, key: Figure, path: string, format = formatNumber) =>
+    row(heading, (column) => pair(column, (sized) => explained(sized, column, key, path, format, catalog)));
+  const moneyRow = (heading: string, key: Figure, path: string) =>
+    figureRow(heading, key, path, (usd) => formatMoney(usd, currency));
+
+  const headings = columns.map((column) =>
+    el("th", {scope: "col", class: isCurrent(column) && "current"}, tierHeading(column.tier, isCurrent(column)))
+  );
+  const body = [
+    row("Guide's architecture", ({tier}) => tier.architecture),
+    row("Example fleet", ({preset}) => describeExample(preset.input)),
+    row("Dedicated nodes", ({preset}) => describeDedicatedNodes(preset.input)),
+    row(
+      "Sizing method",
+      (column) => pair(column, ({method}) => (method === "guide" ? "Guide" : "Calculated")),
+      "methods"
+    ),
+    row("Management clusters", (column) => managementClusters(column, catalog)),
+    figureRow("VMs", "vms", "bought.totals.instances.plan"),
+    row("vCPU", (column) => pair(column, (sized) => vcpuWithBar(sized, column, catalog))),
+    figureRow("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan"),
+    figureRow("Disk (GiB)", "diskGiB", diskPath()),
+    figureRow("Object storage (TB)", "objectTB", "totals.objectTB.plan"),
+    row("etcd disk IOPS", (column) => pair(column, ({etcdIops}) => formatNumber(etcdIops))),
+    row("etcd p99 latency", (column) => pair(column, ({etcdLatencyMs}) => `≤ ${formatNumber(etcdLatencyMs)} ms`)),
+    rows.some(({upfront}) => upfront > 0) && moneyRow("Upfront (CapEx)", "upfront", "cost.upfront.plan"),
+    moneyRow("Monthly (OpEx)", "monthly", "cost.eachMonth.plan"),
+    moneyRow("Amortized monthly", "amortized", "cost.month.plan"),
+    row("Open the plan", (column) => pair(column, (sized) => openButton(sized, column, currency)), "open-plan")
+  ];
+
+  const name = "The five scale tiers";
+  const table = el(
+    "table",
+    "",
+    el("caption", "visually-hidden", name),
+    el("thead", "", el("tr", "", el("td", ""), headings)),
+    el("tbody", "", body)
+  );
+  return el(
+    "div",
+    "",
+    scrolling(el("div", {class: "table scale-tiers", role: "region", "aria-label": name}, table)),
+    columns.map(({tier, guide}) => guide.problem && el("p", "footnote", problemNote(tier, guide))),
+    el("p", "footnote", describeAssumptions(catalog))
+  );
+}
+
+/** Shows the calculated figure and the guide's next to each other. */
+function pair({calculated, guide}: TierColumn, content: (sized: ScaleTierRow) => Child): HTMLElement {
+  const guideLabel = el("span", "visually-hidden", "; guide: ");
+  return el("div", "methods-pair", el("span", "", content(calculated)), el("span", "", guideLabel, content(guide)));
+}
+
+/** Returns a number that explains itself. Its plan is made only when the number is clicked. */
+function explained(
+  sized: ScaleTierRow,
+  {preset}: TierColumn,
+  key: Figure,
+  path: string,
+  format: (value: number) => string,
+  catalog: Catalog
+): Child {
+  if (!sized[key]) return "–";
+  const name = `${sized.tier}-${sized.method}`;
+  const element = el("span", {"data-plan": name}, number(sized[key], path, format));
+  element.addEventListener("click", () =>
+    show(plan({...preset.input, basis: sized.method}, catalog), catalog, name, explainWithBom)
+  );
+  return element;
+}
+
+function managementClusters(column: TierColumn, catalog: Catalog): HTMLElement {
+  return pair(column, (sized) => [
+    explained(sized, column, "managementClusters", "management.clusters", formatNumber, catalog),
+    sized.problem && el("small", "warning", "Over a limit")
+  ]);
+}
+
+/** The bar is relative to the larger of the tier's two figures. */
+function vcpuWithBar(sized: ScaleTierRow, column: TierColumn, catalog: Catalog): Child {
+  const share = sized.vcpu / Math.max(column.calculated.vcpu, column.guide.vcpu);
+  return [
+    explained(sized, column, "vcpu", "bought.totals.vcpu.plan", formatNumber, catalog),
+    el("i", {class: "share", style: `width: ${Math.round(100 * share)}%`})
+  ];
+}
+
+function openButton({method}: ScaleTierRow, {preset}: TierColumn, {code, rate}: Currency): HTMLElement {
+  const name = method === "guide" ? `the guide's ${preset.label} plan` : `the calculated ${preset.label} plan`;
+  const input: ScenarioInput = {
+    ...preset.input,
+    ...(method === "guide" && {basis: method}),
+    ...(code !== "USD" && {currency: {[code]: rate}})
+  };
+  const element = button("Open", () => openScenario(input, `Opened ${name}.`));
+  element.ariaLabel = `Open ${name}`;
+  return element;
+}
+
+function tierHeading(tier: Tier, isCurrent: boolean): Child {
+  const span = (from: number, to: number | null) => {
+    if (to === null) return `${formatNumber(from)}+`;
+    return from ? `${formatNumber(from)}–${formatNumber(to)}` : `Under ${formatNumber(to)}`;
+  };
+  return [
+    el("b", "", tier.label),
+    isCurrent && [" ", el("span", "tag", "Your tier")],
+    el("small", "", `${span(tier.clustersFrom, tier.clustersTo)} clusters`),
+    el("small", "", `${span(tier.machinesFrom, tier.machinesTo)} machines`)
+  ];
+}
+
+function describeExample(input: ScaleTierPreset["input"]): Child {
+  return [describeFleet(input), el("small", "", `In ${formatCount(input.regions?.length ?? 1, "regions")}`)];
+}
+
+function describeDedicatedNodes(input: ScenarioInput): string {
+  const names = [
+    input.observabilityNodes === "own" && "observability",
+    input.controllerNodes === "own" && "controllers",
+    input.etcdNodes === "own" && "etcd",
+    input.fleetController && "fleet controller",
+    input.centraliseMetrics && "Thanos"
+  ];
+  return upperFirst(names.filter(Boolean).join(", "));
+}
+
+function problemNote(tier: Tier, {problem}: ScaleTierRow): Child {
+  return [el("b", "", `The guide's ${tier.label} design. `), problem];
+}
+
+function describeAssumptions(catalog: Catalog): string {
+  const scenario = completeScenario({}, catalog);
+  const platform = optionText(fields.platform, platformIdOf(scenario));
+  return [
+    `This table uses the default settings, not yours: ${runsOn(scenario).name} with ${platform}, on-premises prices, and existing hosts with no upfront cost.`,
+    `Calculated sizing includes N+1 and ${scenario.headroomPercent}% headroom. Hardware is what is required today, without growth.`
+  ].join(" ");
+}

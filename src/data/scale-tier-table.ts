@@ -1,0 +1,76 @@
+/** Plans the example fleet of each scale tier by both sizing methods, for the table on the Scale map page. */
+
+import * as aq from "arquero";
+import {z} from "zod";
+import {buildBom} from "../lib/bom/bom.js";
+import type {Catalog} from "../lib/catalog/tables.js";
+import {tierIds} from "../lib/catalog/vocabulary.js";
+import {type Plan, plan} from "../lib/plan/plan.js";
+import {describeProblem} from "../lib/plan/summary.js";
+import {scaleTierPresets} from "../lib/scenario/scale-tiers.js";
+import {targetValue} from "../lib/sizing/targets.js";
+
+const methods = ["demand", "guide"] as const;
+
+const rowSchema = z.strictObject({
+  tier: z.enum(tierIds),
+  method: z.enum(methods),
+  managementClusters: z.int().positive(),
+  /** Why the plan exceeds a limit; "" if it does not. */
+  problem: z.string(),
+  etcdIops: z.int().positive(),
+  etcdLatencyMs: z.number().positive(),
+  vms: z.int().positive(),
+  vcpu: z.int().positive(),
+  memoryGiB: z.number().positive(),
+  diskGiB: z.number().positive(),
+  objectTB: z.number().nonnegative(),
+  /** Costs are in USD and keep their cents, so that converting them gives the same amount as on the Overview. */
+  upfront: z.number().nonnegative(),
+  monthly: z.number().positive(),
+  amortized: z.number().positive()
+});
+
+export type ScaleTierRow = z.infer<typeof rowSchema>;
+
+type Line = Record<"quantity" | "vcpu" | "memoryGiB" | "diskGiB" | "objectTB", number>;
+
+/**
+ * @param catalog the tables with the on-premises price book
+ * @throws ZodError if a figure is missing or implausible, which fails the build
+ */
+export function buildScaleTierTable(catalog: Catalog): ScaleTierRow[] {
+  const plans = scaleTierPresets.flatMap(({id, input}) =>
+    methods.map((method) => ({tier: id, method, planned: plan({...input, basis: method}, catalog)}))
+  );
+
+  const lines = plans.flatMap(({tier, method, planned}) =>
+    buildBom(planned).lines.map((line) => ({...line, tier, method}))
+  );
+  const hardware = aq
+    .from(lines)
+    .groupby("tier", "method")
+    .rollup({
+      vms: (d: Line) => aq.op.sum(d.quantity),
+      vcpu: (d: Line) => aq.op.sum(d.quantity * d.vcpu),
+      memoryGiB: (d: Line) => aq.op.sum(d.quantity * d.memoryGiB),
+      diskGiB: (d: Line) => aq.op.sum(d.quantity * d.diskGiB),
+      objectTB: (d: Line) => aq.op.round(10 * aq.op.sum(d.objectTB)) / 10
+    });
+
+  const designs = aq.from(plans.map(({tier, method, planned}) => ({tier, method, ...designOf(planned, catalog)})));
+  return z.array(rowSchema).length(plans.length).parse(designs.join(hardware).objects());
+}
+
+function designOf(planned: Plan, catalog: Catalog): Partial<Record<keyof ScaleTierRow, unknown>> {
+  const {management, targets, cost} = planned;
+  return {
+    managementClusters: management.clusters,
+    problem: describeProblem(planned, catalog),
+    etcdIops: targetValue(targets, "iops"),
+    etcdLatencyMs: targetValue(targets, "fsync-p99"),
+    upfront: cost?.upfront.plan,
+    monthly: cost?.eachMonth.plan,
+    amortized: cost?.month.plan
+  };
+}

@@ -1,0 +1,29 @@
+/** Writes the plans behind the scale map as CSV, one row per fleet size. */
+
+import {sort} from "d3-array";
+import type {FleetSummary} from "../sweep/fleet-summary.js";
+import {type Currency, convertAmounts} from "../text/currency.js";
+import {type Cell, formatCsv, tierName} from "../text/format.js";
+
+export function scaleMapCsv(summaries: readonly FleetSummary[], currency: Currency): string {
+  const columns: Readonly<Record<string, (summary: FleetSummary) => Cell>> = {
+    Clusters: ({clusters}) => clusters,
+    Machines: ({machines}) => machines,
+    "Scale tier": ({tier}) => tierName(tier),
+    "Management clusters": ({managementClusters}) => managementClusters,
+    "Closest limit": ({closestLimit}) => closestLimit,
+    "Utilization (%)": ({utilization}) => Math.round(100 * utilization),
+    VMs: ({bom}) => bom?.vms,
+    vCPU: ({bom}) => bom?.vcpu,
+    "RAM (GiB)": ({bom}) => bom?.memoryGiB,
+    "Disk (GiB)": ({bom}) => bom?.diskGiB,
+    "Object storage (TB)": ({bom}) => bom?.objectTB,
+    [`Monthly (${currency.code})`]: ({bom}) => bom?.monthly,
+    [`Amortized monthly (${currency.code})`]: ({bom}) => bom?.amortized,
+    Problem: ({problem}) => convertAmounts(problem, currency)
+  };
+  const cells = Object.entries(columns);
+  const sorted = sort(summaries, (a, b) => a.clusters - b.clusters || a.machines - b.machines);
+  const rows = sorted.map((summary) => Object.fromEntries(cells.map(([heading, cell]) => [heading, cell(summary)])));
+  return formatCsv(Object.keys(columns), rows);
+}

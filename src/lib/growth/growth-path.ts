@@ -1,0 +1,61 @@
+/** Traces a fleet's growth month by month, and finds the months in which its design or its scale tier changes. */
+
+import {range} from "d3-array";
+import type {TierId} from "../catalog/vocabulary.js";
+import type {Scenario} from "../scenario/fields.js";
+import {formatCount, tierName} from "../text/format.js";
+import {dateText} from "./dates.js";
+import {type Fleet, growthAt, growthFrom} from "./fleet.js";
+
+/** One month of the path with the outcome of its plan. */
+export interface PlannedMonth {
+  readonly date: string;
+  readonly clusters: number;
+  readonly machines: number;
+  readonly tier: TierId;
+  readonly managementClusters: number;
+  /** Why the plan cannot be built or exceeds a limit; "" if it can be built. */
+  readonly problem: string;
+}
+
+export interface PathEvent extends PlannedMonth {
+  readonly text: string;
+}
+
+/** Returns the fleet of each month up to the planning horizon. It plans nothing, so it is fast enough for every frame. */
+export function growthPath(scenario: Scenario, today: string): Fleet[] {
+  const growth = growthFrom(scenario, today);
+  return range(growth.settings.horizon + 1).map((month) => growthAt(month, growth));
+}
+
+/** Returns the first month, the last month, and each month between them in which something changes. */
+export function findPathEvents(months: readonly PlannedMonth[]): PathEvent[] {
+  return months.flatMap((month, index) => {
+    const before = months[index - 1];
+    const design = formatCount(month.managementClusters, "management clusters");
+    if (!before) return {...month, text: `${tierName(month.tier)} tier, ${design}`};
+
+    const changes = [
+      month.tier !== before.tier && `Enters the ${tierName(month.tier)} tier`,
+      month.managementClusters !== before.managementClusters && `${before.managementClusters} → ${design}`,
+      month.problem && !before.problem && "Exceeds a limit"
+    ].filter(Boolean);
+    if (changes.length) return {...month, text: changes.join("; ")};
+    return index === months.length - 1 ? {...month, text: `Forecast ends with ${design}`} : [];
+  });
+}
+
+/** Completes "Your fleet …" with the next change that requires action: "needs 3 more management clusters in August 2028". */
+export function describeNextChange(months: readonly PlannedMonth[]): string {
+  const [first] = months;
+  const last = months.at(-1);
+  if (!first || !last) return "";
+  if (first.problem) return "exceeds a limit today";
+
+  const next = months.find(({problem, managementClusters}) => problem || managementClusters > first.managementClusters);
+  if (!next) return `needs no additional management clusters through ${dateText(last.date)}`;
+  if (next.problem) return `exceeds a limit in ${dateText(next.date)}`;
+
+  const added = next.managementClusters - first.managementClusters;
+  return `needs ${added} more management ${added === 1 ? "cluster" : "clusters"} in ${dateText(next.date)}`;
+}

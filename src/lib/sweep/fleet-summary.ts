@@ -1,0 +1,59 @@
+/** Reduces the plan of one fleet size to the figures that the scale map shows. */
+
+import {buildBom} from "../bom/bom.js";
+import {type BomTotals, sumLines} from "../bom/groups.js";
+import type {Catalog} from "../catalog/tables.js";
+import type {TierId} from "../catalog/vocabulary.js";
+import {type Plan, plan} from "../plan/plan.js";
+import {describeProblem} from "../plan/summary.js";
+import type {ScenarioInput} from "../scenario/fields.js";
+
+export interface FleetPoint {
+  readonly clusters: number;
+  readonly machines: number;
+}
+
+export interface FleetSummary extends FleetPoint {
+  readonly tier: TierId;
+  readonly managementClusters: number;
+  /** The name of the limit with the highest utilization. */
+  readonly closestLimit: string;
+  readonly utilization: number;
+  /** Why the plan cannot be built or exceeds a limit; "" if it can be built. */
+  readonly problem: string;
+  /** The BOM's totals in the display currency; `undefined` if the plan was not priced. */
+  readonly bom: BomTotals | undefined;
+}
+
+/** Returns the settings that all fleets on a map share: everything except the fleet's size and its cluster profiles. */
+export function withoutFleetSize({clusters, machines, classes, ...settings}: ScenarioInput): ScenarioInput {
+  return settings;
+}
+
+/** @param isPriced whether to include the BOM, which doubles the time that a plan takes */
+export function summarizePlan(planned: Plan, catalog: Catalog, isPriced: boolean): FleetSummary {
+  const closest = planned.limits.find(({id}) => id === planned.binding);
+  return {
+    clusters: planned.scenario.clusters,
+    machines: planned.scenario.machines,
+    tier: planned.tier.id,
+    managementClusters: planned.management.clusters,
+    closestLimit: closest?.label ?? "None",
+    utilization: closest?.utilisation ?? 0,
+    problem: describeProblem(planned, catalog),
+    bom: isPriced ? sumLines(buildBom(planned).lines) : undefined
+  };
+}
+
+/** A fleet to plan. Its cluster profiles, if any, add up to its size. */
+export type FleetInput = FleetPoint & Pick<ScenarioInput, "classes">;
+
+/** Plans each fleet with the same settings. */
+export function summarizeFleets(
+  settings: ScenarioInput,
+  fleets: readonly FleetInput[],
+  catalog: Catalog,
+  isPriced: boolean
+): FleetSummary[] {
+  return fleets.map((fleet) => summarizePlan(plan({...settings, ...fleet}, catalog), catalog, isPriced));
+}

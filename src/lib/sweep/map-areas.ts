@@ -1,0 +1,70 @@
+/** Sorts plans into the labeled areas of the scale map: by management cluster count, closest limit or cost. */
+
+import {bisectLeft, extent, least, range} from "d3-array";
+import {type Currency, formatAmount} from "../text/currency.js";
+import {formatCount} from "../text/format.js";
+import type {FleetSummary} from "./fleet-summary.js";
+
+export type ColorMode = "count" | "limit" | "cost";
+
+export interface MapArea {
+  /** The text on the map. Plans with the same label form one area. */
+  readonly label: string;
+  /** Replaces the label where it does not fit. */
+  readonly shortLabel?: string;
+  /** The legend entry, which neighboring areas may share. */
+  readonly legend: string;
+  /** The position on the sequential color scale, from 0 to 5; `undefined` for a category. */
+  readonly level?: number;
+}
+
+export type AreaOf = (summary: FleetSummary) => MapArea;
+
+const LEVELS = 6;
+
+/**
+ * Groups plans by their number of management clusters. The colors step with the number of regions, as the count usually does.
+ *
+ * @param mergesLargest whether all counts that have the darkest color form one area, which takes fewer plans
+ */
+export function countAreas(regions: number, mergesLargest: boolean): AreaOf {
+  const bounds = regions > 1 ? [1, regions, 2 * regions, 3 * regions, 4 * regions] : [1, 2, 3, 5, 10];
+
+  return ({managementClusters: count}) => {
+    const level = bisectLeft(bounds, count);
+    const from = (bounds[level - 1] ?? 0) + 1;
+    const to = bounds[level];
+    const legend = to === undefined ? `${from} or more` : [...new Set([from, to])].join("–");
+
+    if (to === undefined && mergesLargest)
+      return {label: `${legend} management clusters`, shortLabel: `${from}+`, legend, level};
+    return {label: formatCount(count, "management clusters"), shortLabel: String(count), legend, level};
+  };
+}
+
+export function limitAreas(): AreaOf {
+  return ({closestLimit}) => ({label: closestLimit, legend: closestLimit});
+}
+
+/** Groups priced plans by amortized monthly cost, in round bands that divide the samples' range evenly on a log scale. */
+export function costAreas(samples: readonly FleetSummary[], currency: Currency): AreaOf {
+  const costOf = ({bom}: FleetSummary) => Math.max(1, bom?.amortized ?? 0);
+  const [lowest = 1, highest = 1] = extent(samples, costOf);
+  const steps = range(1, LEVELS).map((level) => roundBound(lowest * (highest / lowest) ** (level / LEVELS)));
+  const bounds = [...new Set(steps)];
+  const amounts = bounds.map((bound) => formatAmount(bound, currency));
+
+  return (summary) => {
+    const level = bisectLeft(bounds, costOf(summary));
+    const from = amounts[level - 1];
+    const to = amounts[level];
+    const label = from && to ? `${from}–${to}` : to ? `Up to ${to}` : `Over ${from}`;
+    return {label, legend: label, level};
+  };
+}
+
+function roundBound(amount: number): number {
+  const decade = 10 ** Math.floor(Math.log10(amount));
+  const candidates = [1, 1.5, 2, 3, 5, 7, 10].map((factor) => Math.round(factor * decade));
+  return least(candidates, (candidate) => Math.abs(Math.log(candidate / amount))) ?? decade;
+}

@@ -1,0 +1,65 @@
+/** Chooses the grid lines of the scale map and its close-up. They are round numbers, because most limits are round numbers too. */
+
+import {extent, range, tickStep} from "d3-array";
+import {fields} from "../scenario/fields.js";
+import type {FleetPoint} from "./fleet-summary.js";
+
+/** The grid lines along each axis, in ascending order. */
+export interface MapAxes {
+  readonly clusters: readonly number[];
+  readonly machines: readonly number[];
+}
+
+type Dimension = keyof MapAxes;
+
+/** The grid lines within each power of ten, in tenths. Machines have more, because they usually decide the design. */
+const logSteps: Readonly<Record<Dimension, readonly number[]>> = {
+  clusters: [10, 15, 20, 30, 40, 50, 70],
+  machines: [10, 12, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90]
+};
+
+/** The range that shows all five scale tiers. */
+const defaultRange: Readonly<Record<Dimension, {readonly from: number; readonly to: number}>> = {
+  clusters: {from: 5, to: 10_000},
+  machines: {from: 100, to: 250_000}
+};
+
+const CLOSE_UP_CELLS = 16;
+/** The close-up extends this share of the fleet's size beyond each end of the growth path. */
+const CLOSE_UP_MARGIN = 0.15;
+/** The close-up of a very small fleet still extends this many clusters and machines beyond it. */
+const MIN_CLOSE_UP_MARGIN = 3;
+
+/** Returns the logarithmic axes of the whole map. They stay the same unless a fleet lies outside the default range. */
+export function wholeMapAxes(fleets: readonly FleetPoint[]): MapAxes {
+  const stopsOf = (dimension: Dimension): number[] => {
+    const {max} = fields[dimension];
+    const [smallest = 1, largest = 1] = extent(fleets, (fleet) => fleet[dimension]);
+    const {from, to} = defaultRange[dimension];
+    const all = range(String(max).length)
+      .flatMap((power) => logSteps[dimension].map((tenths) => (tenths * 10 ** power) / 10))
+      .filter((stop) => Number.isInteger(stop) && stop <= max);
+
+    const first = smallest > from ? from : 10 ** Math.max(0, Math.ceil(Math.log10(smallest)) - 1);
+    const last = all.find((stop) => stop >= Math.max(to, largest)) ?? max;
+    return all.filter((stop) => stop >= first && stop <= last);
+  };
+  return {clusters: stopsOf("clusters"), machines: stopsOf("machines")};
+}
+
+/** Returns the linear axes of the close-up around a growth path. The baseline is included if it is nearby. */
+export function closeUpAxes(path: readonly FleetPoint[], baseline: FleetPoint): MapAxes {
+  const [today = baseline] = path;
+  const isNearby = (dimension: Dimension) => Math.abs(Math.log2(baseline[dimension] / today[dimension])) <= 1;
+  const fleets = isNearby("clusters") && isNearby("machines") ? [...path, baseline] : path;
+
+  const stopsOf = (dimension: Dimension): number[] => {
+    const [smallest = 1, largest = 1] = extent(fleets, (fleet) => fleet[dimension]);
+    const margin = Math.max(MIN_CLOSE_UP_MARGIN, CLOSE_UP_MARGIN * largest);
+    const from = Math.max(0, smallest - margin);
+    const to = Math.min(fields[dimension].max, largest + margin);
+    const step = Math.max(1, tickStep(from, to, CLOSE_UP_CELLS));
+    return range(Math.floor(from / step), Math.ceil(to / step) + 1).map((index) => index * step);
+  };
+  return {clusters: stopsOf("clusters"), machines: stopsOf("machines")};
+}

@@ -1,0 +1,112 @@
+/**
+ * Fills the scale map's grid with as few plans as possible. It starts with large blocks, and splits a block only if the plans at
+ * its corners differ. A cell along such a change takes the plan at its upper right corner, which is its largest fleet.
+ */
+
+import {bisectLeft, cross, pairs, range} from "d3-array";
+import type {FleetPoint, FleetSummary} from "./fleet-summary.js";
+import type {MapAxes} from "./map-axes.js";
+
+/** Names a cell by the indexes of the grid lines at its upper right corner. */
+export interface CellPosition {
+  readonly column: number;
+  readonly row: number;
+}
+
+export interface MapCell extends CellPosition {
+  /** The plan that gives the cell its color. Inside a uniform block it is a corner's plan, so its figures are not the cell's. */
+  readonly sample: FleetSummary;
+}
+
+export interface MapGrid {
+  readonly cells: readonly MapCell[];
+  /** The fleets to plan next. The cells are final once there are none. */
+  readonly missing: readonly FleetPoint[];
+}
+
+/** The first and last grid line of a block along one axis. */
+type Span = readonly [from: number, to: number];
+
+/** The coarse grid has blocks of this many cells along each axis. */
+const BLOCK_CELLS = 4;
+
+export function fleetKey({clusters, machines}: FleetPoint): string {
+  return `${clusters}/${machines}`;
+}
+
+/** Returns the fleet where two grid lines cross, or the nearest valid one: every cluster has at least one machine. */
+export function fleetAt(axes: MapAxes, {column, row}: CellPosition): FleetPoint {
+  const machines = Math.max(1, axes.machines[row] ?? 1);
+  const clusters = Math.max(1, axes.clusters[column] ?? 1);
+  return {clusters: Math.min(clusters, machines), machines};
+}
+
+/** Whether a cell is on the map and contains a fleet with at least as many machines as clusters. */
+export function hasCell(axes: MapAxes, {column, row}: CellPosition): boolean {
+  const isOnMap = column > 0 && column < axes.clusters.length && row > 0 && row < axes.machines.length;
+  return isOnMap && (axes.machines[row] ?? 0) > (axes.clusters[column - 1] ?? 0);
+}
+
+/** Returns the cell that contains a point, or `undefined` if there is none. */
+export function findCell(axes: MapAxes, {clusters, machines}: FleetPoint): CellPosition | undefined {
+  const indexOf = (stops: readonly number[], value: number) => (value === stops[0] ? 1 : bisectLeft(stops, value));
+  const position = {column: indexOf(axes.clusters, clusters), row: indexOf(axes.machines, machines)};
+  return hasCell(axes, position) ? position : undefined;
+}
+
+/**
+ * Fills the grid as far as the known plans allow. Plan the missing fleets and call it again for the next level of detail.
+ *
+ * @param lookUp returns the plan of a fleet if it is known
+ * @param classify returns the same text for plans that look the same on the map
+ */
+export function fillGrid(
+  axes: MapAxes,
+  lookUp: (fleet: FleetPoint) => FleetSummary | undefined,
+  classify: (summary: FleetSummary) => string
+): MapGrid {
+  const cells: MapCell[] = [];
+  const missing = new Map<string, FleetPoint>();
+
+  function fillBlock(columns: Span, rows: Span, enclosing?: FleetSummary): void {
+    if (!hasCell(axes, {column: columns[0] + 1, row: rows[1]})) return;
+
+    // A single cell needs only its upper right corner, which comes last.
+    const isSingleCell = columns[1] - columns[0] === 1 && rows[1] - rows[0] === 1;
+    const allCorners = cross(columns, rows, (column, row) => fleetAt(axes, {column, row}));
+    const corners = isSingleCell ? allCorners.slice(-1) : allCorners;
+    const unknown = corners.filter((fleet) => !lookUp(fleet));
+    for (const fleet of unknown) missing.set(fleetKey(fleet), fleet);
+
+    const known = corners.flatMap((fleet) => lookUp(fleet) ?? []);
+    const sample = unknown.length ? enclosing : known.at(-1);
+    if (!unknown.length && new Set(known.map(classify)).size > 1) {
+      for (const [x, y] of cross(halve(columns), halve(rows))) fillBlock(x, y, sample);
+    } else if (sample) {
+      for (const [column, row] of cross(cellsIn(columns), cellsIn(rows)))
+        if (hasCell(axes, {column, row})) cells.push({column, row, sample});
+    }
+  }
+
+  for (const [columns, rows] of cross(coarseSpans(axes.clusters), coarseSpans(axes.machines))) fillBlock(columns, rows);
+  return {cells, missing: [...missing.values()]};
+}
+
+/** Returns the fleets at the corners of the coarse blocks, which every map needs. */
+export function coarseFleets(axes: MapAxes): readonly FleetPoint[] {
+  const nothingKnown = () => undefined;
+  return fillGrid(axes, nothingKnown, () => "").missing;
+}
+
+function coarseSpans(stops: readonly number[]): Span[] {
+  const last = stops.length - 1;
+  return pairs([...range(0, last, BLOCK_CELLS), last]);
+}
+
+function halve([from, to]: Span): Span[] {
+  return pairs(to - from > 1 ? [from, Math.floor((from + to) / 2), to] : [from, to]);
+}
+
+function cellsIn([from, to]: Span): number[] {
+  return range(from + 1, to + 1);
+}

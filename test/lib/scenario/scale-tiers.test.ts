@@ -1,0 +1,62 @@
+import {describe, expect, test} from "vitest";
+import {plan} from "../../../src/lib/plan/plan.js";
+import {describeProblem} from "../../../src/lib/plan/summary.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {applyPreset, openingScenario, scaleTierPresets} from "../../../src/lib/scenario/scale-tiers.js";
+import {catalog} from "../../library.js";
+
+const presetOf = (id: string): ScenarioInput => scaleTierPresets.find((preset) => preset.id === id)?.input ?? {};
+const regionsNamed = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
+
+describe("scaleTierPresets", () => {
+  // The ranges are from the guide's "Scale Tiers Overview".
+  test.each([
+    {id: "small", clusters: [1, 20], machines: [0, 499]},
+    {id: "medium", clusters: [21, 100], machines: [500, 2_500]},
+    {id: "large", clusters: [101, 500], machines: [2_501, 10_000]},
+    {id: "xl", clusters: [501, 2_000], machines: [10_001, 50_000]},
+    {id: "extreme", clusters: [2_001, Number.POSITIVE_INFINITY], machines: [50_001, Number.POSITIVE_INFINITY]}
+  ] as const)("$id is in the guide's range by both clusters and machines", (tier) => {
+    for (const key of ["clusters", "machines"] as const) {
+      expect(presetOf(tier.id)[key]).toBeGreaterThanOrEqual(tier[key][0]);
+      expect(presetOf(tier.id)[key]).toBeLessThanOrEqual(tier[key][1]);
+    }
+  });
+
+  test.each(scaleTierPresets)("$id is within all limits", ({input}) => {
+    expect(describeProblem(plan(input, catalog), catalog)).toBe("");
+  });
+
+  test("the site opens on XL", () => {
+    expect(openingScenario).toBe(presetOf("xl"));
+  });
+});
+
+describe("applyPreset", () => {
+  test("keeps the provider and the currency", () => {
+    const own = {provider: "aws", currency: {EUR: 0.92}} as const;
+    expect(applyPreset({...own, clusters: 90}, presetOf("large"))).toEqual({...own, ...presetOf("large")});
+  });
+
+  test("leaves nothing of the previous preset", () => {
+    expect(applyPreset(presetOf("xl"), presetOf("small"))).toEqual(presetOf("small"));
+  });
+
+  test("drops a fixed design and a growth target", () => {
+    const applied = applyPreset({managementClusters: 2, layout: "regional", to: 200}, presetOf("xl"));
+    expect(applied).toEqual(presetOf("xl"));
+  });
+
+  test("keeps the user's regions for a regional preset", () => {
+    const regions = regionsNamed("dc1", "dc2");
+    expect(applyPreset({regions}, presetOf("xl")).regions).toEqual(regions);
+  });
+
+  test("replaces a single region for a regional preset", () => {
+    expect(applyPreset({regions: regionsNamed("dc1")}, presetOf("xl")).regions).toHaveLength(3);
+  });
+
+  test("keeps the user's first region for a single-region preset", () => {
+    expect(applyPreset({regions: regionsNamed("dc1", "dc2")}, presetOf("small")).regions).toEqual(regionsNamed("dc1"));
+  });
+});

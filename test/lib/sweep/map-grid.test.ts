@@ -1,0 +1,160 @@
+import {cross, range} from "d3-array";
+import {describe, expect, test} from "vitest";
+import {plan} from "../../../src/lib/plan/plan.js";
+import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {
+  type FleetPoint,
+  type FleetSummary,
+  summarizeFleets,
+  withoutFleetSize
+} from "../../../src/lib/sweep/fleet-summary.js";
+import {costAreas, countAreas} from "../../../src/lib/sweep/map-areas.js";
+import {closeUpAxes, type MapAxes, wholeMapAxes} from "../../../src/lib/sweep/map-axes.js";
+import {coarseFleets, fillGrid, findCell, fleetAt, fleetKey, hasCell} from "../../../src/lib/sweep/map-grid.js";
+import {pricedCatalog} from "../../library.js";
+
+const catalog = await pricedCatalog("onprem");
+const xl = {clusters: 1_800, machines: 45_000};
+const axes = wholeMapAxes([xl]);
+
+const summaryOf = (figures: Partial<FleetSummary>) => figures as FleetSummary;
+const byCount = ({managementClusters}: FleetSummary) => String(managementClusters);
+
+/** Refines a grid until nothing is missing, and returns its cells and the number of plans that it took. */
+function complete(grid: MapAxes, countOf: (fleet: FleetPoint) => number) {
+  const known = new Map<string, FleetSummary>();
+  for (;;) {
+    const {cells, missing} = fillGrid(grid, (fleet) => known.get(fleetKey(fleet)), byCount);
+    if (!missing.length) return {cells, plans: known.size};
+    for (const fleet of missing) known.set(fleetKey(fleet), summaryOf({...fleet, managementClusters: countOf(fleet)}));
+  }
+}
+
+describe("wholeMapAxes", () => {
+  test("has a grid line on each boundary of the guide's scale tiers", () => {
+    expect(axes.clusters).toEqual(expect.arrayContaining([20, 100, 500, 2_000]));
+    expect(axes.machines).toEqual(expect.arrayContaining([500, 2_500, 10_000, 50_000]));
+  });
+
+  test("stays the same while the fleet moves within it", () => {
+    expect(wholeMapAxes([{clusters: 15, machines: 300}])).toEqual(axes);
+  });
+});
+
+describe("closeUpAxes", () => {
+  test("includes the baseline only if it is nearby", () => {
+    const near = {clusters: 1_200, machines: 30_000};
+    const far = {clusters: 15, machines: 300};
+    expect(findCell(closeUpAxes([xl], near), near)).toBeDefined();
+    expect(closeUpAxes([xl], far)).toEqual(closeUpAxes([xl], xl));
+  });
+});
+
+describe("findCell", () => {
+  test.each([
+    {clusters: 1, machines: 1},
+    {clusters: 5, machines: 100},
+    {clusters: 1_000, machines: 1_000},
+    {clusters: 50_000, machines: 2_000_000}
+  ])("finds $clusters clusters with $machines machines on both maps", (fleet) => {
+    for (const grid of [wholeMapAxes([fleet]), closeUpAxes([fleet], fleet)]) {
+      expect(findCell(grid, fleet)).toBeDefined();
+      expect([...grid.clusters, ...grid.machines].every(Number.isInteger)).toBe(true);
+      expect(grid.clusters.at(-1)).toBeLessThanOrEqual(50_000);
+      expect(grid.machines.at(-1)).toBeLessThanOrEqual(2_000_000);
+    }
+  });
+
+  test("rounds up to the cell's upper right corner", () => {
+    const cell = findCell(axes, {clusters: 1_800, machines: 30_000});
+    expect(cell && fleetAt(axes, cell)).toEqual({clusters: 2_000, machines: 30_000});
+  });
+
+  test("finds nothing outside the map or with fewer machines than clusters", () => {
+    expect(findCell(axes, {clusters: 2, machines: 300})).toBeUndefined();
+    expect(findCell(axes, {clusters: 5_000, machines: 300})).toBeUndefined();
+  });
+});
+
+describe("fillGrid", () => {
+  const positions = cross(range(axes.clusters.length), range(axes.machines.length), (column, row) => ({column, row}));
+  const allCells = positions.filter((position) => hasCell(axes, position));
+
+  test("has no cells until plans are known, and asks only for valid fleets", () => {
+    const {cells, missing} = fillGrid(axes, () => undefined, byCount);
+    expect(cells).toEqual([]);
+    expect(missing.filter(({clusters, machines}) => machines < clusters)).toEqual([]);
+  });
+
+  test("covers the whole map with the coarse plans alone", () => {
+    const coarse = new Map(coarseFleets(axes).map((fleet) => [fleetKey(fleet), fleet]));
+    const lookUp = (fleet: FleetPoint) =>
+      coarse.has(fleetKey(fleet)) ? summaryOf({managementClusters: fleet.machines}) : undefined;
+    expect(fillGrid(axes, lookUp, byCount).cells).toHaveLength(allCells.length);
+  });
+
+  test("does not refine a uniform map", () => {
+    expect(complete(axes, () => 1).plans).toBe(coarseFleets(axes).length);
+  });
+
+  test("gives each cell the value at its corner, with fewer than half as many plans as cells", () => {
+    const countOf = ({clusters, machines}: FleetPoint) => Math.ceil(Math.max(machines / 60_000, clusters / 4_000));
+    const {cells, plans} = complete(axes, countOf);
+    expect(cells).toHaveLength(allCells.length);
+    expect(cells.filter((cell) => cell.sample.managementClusters !== countOf(fleetAt(axes, cell)))).toEqual([]);
+    expect(plans).toBeLessThan(cells.length / 2);
+  });
+
+  test("agrees with a plan of every cell in the XL close-up", () => {
+    const grid = closeUpAxes([xl, {clusters: 3_110, machines: 77_750}], xl);
+    const countOf = (fleet: FleetPoint) => plan({...openingScenario, ...fleet}, catalog).management.clusters;
+    const {cells} = complete(grid, countOf);
+    expect(cells.filter((cell) => cell.sample.managementClusters !== countOf(fleetAt(grid, cell)))).toEqual([]);
+  });
+});
+
+describe("summarizeFleets", () => {
+  test("adds a management cluster per region beyond 80% of 12,500 VMs per Prism Central", () => {
+    const fleets = [30_000, 30_003].map((machines) => ({clusters: 1_200, machines}));
+    const summaries = summarizeFleets(withoutFleetSize(openingScenario), fleets, catalog, false);
+    expect(summaries).toMatchObject([
+      {managementClusters: 3, closestLimit: "VMs per Prism Central", utilization: 0.8, bom: undefined},
+      {managementClusters: 6}
+    ]);
+  });
+
+  test("reports what is bought, in the display currency", () => {
+    const {bought, cost} = plan(openingScenario, catalog);
+    const [summary] = summarizeFleets({...openingScenario, currency: {EUR: 0.5}}, [xl], catalog, true);
+    expect(summary?.bom).toMatchObject({
+      vcpu: bought?.totals.vcpu.plan,
+      monthly: Math.round((cost?.eachMonth.plan ?? 0) / 2),
+      amortized: Math.round((cost?.month.plan ?? 0) / 2)
+    });
+  });
+
+  test("reports a workload cluster of more than 5,000 nodes as a problem", () => {
+    const [summary] = summarizeFleets({}, [{clusters: 1, machines: 6_000}], catalog, false);
+    expect(summary?.problem).toContain("6,000");
+  });
+});
+
+describe("map areas", () => {
+  test("count colors step with the number of regions", () => {
+    const areaOf = countAreas(3, true);
+    const legends = [1, 3, 4, 6, 12, 13].map((count) => areaOf(summaryOf({managementClusters: count})).legend);
+    expect(legends).toEqual(["1", "2–3", "4–6", "4–6", "10–12", "13 or more"]);
+  });
+
+  test("the close-up tells the largest counts apart", () => {
+    const areaOf = countAreas(3, false);
+    expect([15, 18].map((count) => areaOf(summaryOf({managementClusters: count})).shortLabel)).toEqual(["15", "18"]);
+  });
+
+  test("cost bands are round amounts in the display currency", () => {
+    const costing = (amortized: number) => ({bom: {amortized}}) as FleetSummary;
+    const areaOf = costAreas([costing(1), costing(1e6)], {code: "EUR", rate: 0.92});
+    const labels = [10, 11, 100_001].map((amount) => areaOf(costing(amount)).label);
+    expect(labels).toEqual(["Up to €10", "€10–€100", "Over €100,000"]);
+  });
+});

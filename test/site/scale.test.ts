@@ -1,0 +1,82 @@
+import {csvParse} from "d3-dsv";
+import type {Page} from "playwright-core";
+import {describe, expect, inject, test} from "vitest";
+import {downloadOf, headlineOf, visit} from "./browser.js";
+import {open} from "./settled.js";
+import {frame, pressEach, untilStill} from "./still.js";
+
+const wholeMap = (page: Page) => page.getByRole("application", {name: "Scale map"});
+const readoutFigures = (page: Page) => page.locator(".readout button.number").allTextContents();
+
+async function fleetInBar(page: Page): Promise<string> {
+  const [clusters, machines] = await page
+    .locator(".slider-head input")
+    .evaluateAll((boxes) => boxes.map((box) => (box as HTMLInputElement).value));
+  return `${clusters} clusters, ${machines} machines`;
+}
+
+describe("Scale map", () => {
+  test("a slider moves only the dot, and a click or the keyboard selects the fleet under the cursor", async () => {
+    const {page, problems} = await visit("pages/scale");
+    await untilStill(page);
+    expect(await headlineOf(page)).toMatch(/XL tier and needs 3 more management clusters in \w+ \d{4}/);
+
+    // The slider is held down, so nothing has settled yet.
+    const dot = wholeMap(page).locator(".fleet-dot");
+    const before = Number(await dot.getAttribute("cx"));
+    const slider = await page.getByRole("slider").first().boundingBox();
+    await page.mouse.move((slider?.x ?? 0) + 0.8 * (slider?.width ?? 0), (slider?.y ?? 0) + (slider?.height ?? 0) / 2);
+    await page.mouse.down();
+    await expect.poll(async () => Number(await dot.getAttribute("cx"))).toBeGreaterThan(before);
+    expect(await page.locator(".stale").count()).toBe(0);
+    await page.mouse.up();
+
+    await wholeMap(page).hover({position: {x: 300, y: 300}});
+    const pointed = await page.locator(".readout b").textContent();
+    await wholeMap(page).click({position: {x: 300, y: 300}});
+    await expect.poll(() => fleetInBar(page)).toBe(pointed);
+
+    await untilStill(page);
+    await pressEach(page, ["ArrowUp", "ArrowRight"]);
+    const stepped = await page.locator(".readout b").textContent();
+    expect(stepped).not.toBe(pointed);
+    await page.keyboard.press("Enter");
+    await expect.poll(() => fleetInBar(page)).toBe(stepped);
+    expect(problems).toEqual([]);
+  });
+
+  test("the cost map, its export and the Overview agree in the display currency", async () => {
+    const query = "?clusters=100&machines=2500&provider=aws&currency=EUR:0.92";
+    const {page, problems} = await visit(`pages/scale.html${query}`);
+    await page.getByRole("button", {name: "Cost", exact: true}).click();
+    await untilStill(page);
+    expect(await page.locator(".map-legend").textContent()).toContain("€");
+    expect(await page.locator("#observablehq-main").textContent()).not.toContain("$");
+
+    const [, vcpu = "", monthly = ""] = await readoutFigures(page);
+    const rows = csvParse((await downloadOf(page, "Export map (CSV)")).replace("\ufeff", ""));
+    const row = rows.find(({Clusters, Machines}) => Clusters === "100" && Machines === "2500");
+    expect([row?.vCPU, row?.["Monthly (EUR)"]]).toEqual([vcpu, monthly.replace(/\D/g, "")]);
+
+    await open(page, inject("site") + (await page.evaluate(() => location.search)));
+    const keyFigures = await page.locator(".key-figures button.number").allTextContents();
+    expect(keyFigures).toEqual(expect.arrayContaining([vcpu, monthly]));
+    expect(problems).toEqual([]);
+  });
+
+  test("a tier's figure explains itself, and its plan opens with the figures in the table", async () => {
+    const {page, problems} = await visit("pages/scale.html?clusters=90&provider=aws");
+    const figures = page.locator("[data-plan=large-guide] button");
+    const inTable = await figures.allTextContents();
+
+    await figures.nth(2).click();
+    expect(await page.locator("dialog.explain h2").textContent()).toContain(inTable[2]);
+    await page.keyboard.press("Escape");
+
+    await page.getByRole("button", {name: "Open the guide's Large plan"}).click();
+    await expect.poll(() => page.locator(".scale-tiers th.current b").textContent()).toBe("Large");
+    await frame(page);
+    expect(inTable).toEqual(expect.arrayContaining(await readoutFigures(page)));
+    expect(problems).toEqual([]);
+  });
+});
