@@ -70,8 +70,8 @@ export async function* calculateMaps(
   const areas = areasFor(mode, samples, live);
 
   while (!signal.aborted) {
-    const wholeStep = fillAreas(whole.axes, lookUp, areas.whole);
-    const closeUpStep = fillAreas(closeUp.axes, lookUp, areas.closeUp);
+    const wholeStep = fillAreas(whole.axes, lookUp, areas.whole, mode);
+    const closeUpStep = fillAreas(closeUp.axes, lookUp, areas.closeUp, mode);
     const missing = [...closeUpStep.missing, ...wholeStep.missing];
 
     yield {whole: wholeStep, closeUp: closeUpStep, fleets: [...used.values()], isComplete: !missing.length};
@@ -95,10 +95,14 @@ function areasFor(
 function fillAreas(
   axes: MapAxes,
   lookUp: (fleet: FleetPoint) => FleetSummary | undefined,
-  areaOf: AreaOf
+  areaOf: AreaOf,
+  mode: ColorMode
 ): AreaMap & {readonly missing: readonly FleetPoint[]} {
   const classify = (summary: FleetSummary) => `${areaOf(summary).label}/${Boolean(summary.problem)}`;
-  const {cells, missing} = fillGrid(axes, lookUp, classify);
+
+  // Counts and costs rise with the fleet, so a block whose corners agree is uniform. The closest limit can change and change back
+  // within a block, so every cell is planned.
+  const {cells, missing} = fillGrid(axes, lookUp, mode === "limit" ? fleetKey : classify);
   return {
     axes,
     missing,

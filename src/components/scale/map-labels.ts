@@ -13,8 +13,7 @@ import {
   fleetAtPoint,
   type MapFrame,
   overlaps,
-  type Point,
-  pointOf
+  type Point
 } from "./map-frame.js";
 
 export interface MapLabel extends FleetPoint {
@@ -27,27 +26,22 @@ export interface MapLabel extends FleetPoint {
 /** The estimated size of a label, in pixels. */
 const CHARACTER_WIDTH = 6.4;
 const LABEL_HEIGHT = 13;
-const LABEL_PADDING = 6;
-/** The space that the fleet's dot and the markers on its path take. */
-const MARKER_SIZE = 22;
+const LABEL_PADDING = 4;
 /** Area labels line up at this share of the map's width if they can. */
 const PREFERRED_POSITION = {whole: 0.48, "close-up": 0.8};
 const DARKEST_LEVEL = 5;
 
 const widthOf = (text: string) => CHARACTER_WIDTH * text.length + 2 * LABEL_PADDING;
 
-/** @param path the growth path and any other marked fleets, which labels avoid */
+/** @param covered the parts of the map that labels must avoid */
 export function placeLabels(
   frame: MapFrame,
   cells: readonly AreaCell[],
   tiers: readonly Tier[],
-  path: readonly FleetPoint[]
+  covered: readonly Box[]
 ): MapLabel[] {
   const labels: MapLabel[] = [];
-  const taken = [
-    ...tierBoundaries(frame, tiers),
-    ...path.map((fleet) => boxAround(pointOf(frame, fleet), MARKER_SIZE, MARKER_SIZE))
-  ];
+  const taken = [...tierBoundaries(frame, tiers), ...covered];
   const byPosition = new Map(cells.map((cell) => [`${cell.column}/${cell.row}`, cell]));
 
   function cellAt(point: Point): AreaCell | undefined {
@@ -75,15 +69,16 @@ export function placeLabels(
     return true;
   }
 
-  // A tier's name goes as close to its upper right corner as it can.
+  // A tier's name goes as close to its upper right corner as it can. On a phone, only its initial may fit.
+  const anchors = cells.flatMap((cell) => anchorsOf(frame, cell));
   for (const [index, tier] of tiers.entries()) {
     const corner = cornerOf(frame, tier);
     const smaller = tiers[index - 1];
     const inner = smaller && cornerOf(frame, smaller);
-    const candidates = cells
-      .flatMap((cell) => anchorsOf(frame, cell))
-      .filter(({x, y}) => x < corner.x && y > corner.y && (!inner || x > inner.x || y < inner.y));
-    place(tier.label, candidates, corner);
+    const candidates = anchors.filter(
+      ({x, y}) => x < corner.x && y > corner.y && (!inner || x > inner.x || y < inner.y)
+    );
+    if (!place(tier.label, candidates, corner)) place(tier.label.charAt(0), candidates, corner);
   }
 
   const {left, right} = frame.bounds;

@@ -4,7 +4,7 @@ import {svg} from "htl";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import type {MapAxes} from "../../lib/sweep/map-axes.js";
 import {type CellPosition, fleetAt, fleetKey} from "../../lib/sweep/map-grid.js";
-import {boxOfCell, contains, fleetAtPoint, type MapFrame, type Point, pointOf} from "./map-frame.js";
+import {type Box, boxAround, boxOfCell, contains, type MapFrame, type Point, pointOf} from "./map-frame.js";
 
 export interface MapOverlay {
   /** The fleet of each month, starting with today's. */
@@ -27,7 +27,7 @@ export function overlayMarks(frame: MapFrame, {path, baseline, events = [], clos
   const before = pointOf(frame, baseline);
 
   const marks = [
-    closeUp && closeUpOutline(frame, closeUp),
+    closeUp && outline(closeUpBox(frame, closeUp)),
     pathLine(points),
     fleetKey(baseline) !== fleetKey(fleet) && isVisible(before) && baselineRing(before, frame),
     frame.kind === "whole" && isVisible(here) && fleetTag(here, frame),
@@ -38,15 +38,14 @@ export function overlayMarks(frame: MapFrame, {path, baseline, events = [], clos
   return marks.filter((mark) => mark instanceof SVGElement);
 }
 
-/** Returns the places that the overlay's texts cover, so that the map's own labels can avoid them. */
-export function markedFleets(frame: MapFrame, {path, baseline}: MapOverlay): FleetPoint[] {
+/** Returns the parts of the map that the overlay covers, so that the map's own labels can avoid them. */
+export function coveredBoxes(frame: MapFrame, {path, baseline, closeUp}: MapOverlay): Box[] {
   const [fleet = baseline] = path;
-  const centers = [
-    frame.kind === "whole" && tagCenter(pointOf(frame, fleet), frame),
-    frame.kind === "close-up" && baselineLabelCenter(pointOf(frame, baseline))
-  ].filter((center) => center !== false);
-  const covered = centers.flatMap(({x, y}) => [-25, 0, 25].map((dx) => fleetAtPoint(frame, {x: x + dx, y})));
-  return [...path, baseline, ...covered];
+  const size = 2 * EVENT_RADIUS + 4;
+  const markers = [...path, baseline].map((marked) => boxAround(pointOf(frame, marked), size, size));
+  const label =
+    frame.kind === "whole" ? tagCenter(pointOf(frame, fleet), frame) : baselineLabelCenter(pointOf(frame, baseline));
+  return [...markers, boxAround(label, TAG.width, TAG.height), ...(closeUp ? [closeUpBox(frame, closeUp)] : [])];
 }
 
 /** Outlines a cell, with a dot on the fleet that it stands for. */
@@ -115,10 +114,15 @@ function eventMarkers(frame: MapFrame, events: NonNullable<MapOverlay["events"]>
   );
 }
 
-function closeUpOutline({x, y, axes, bounds}: MapFrame, closeUp: MapAxes): SVGElement {
-  const left = x.apply(Math.max(closeUp.clusters[0] ?? 0, axes.clusters[0] ?? 1));
-  const bottom = y.apply(Math.max(closeUp.machines[0] ?? 0, axes.machines[0] ?? 1));
-  const right = Math.min(bounds.right, x.apply(closeUp.clusters.at(-1)));
-  const top = Math.max(bounds.top, y.apply(closeUp.machines.at(-1)));
+function closeUpBox({x, y, axes, bounds}: MapFrame, closeUp: MapAxes): Box {
+  return {
+    left: x.apply(Math.max(closeUp.clusters[0] ?? 0, axes.clusters[0] ?? 1)),
+    top: Math.max(bounds.top, y.apply(closeUp.machines.at(-1))),
+    right: Math.min(bounds.right, x.apply(closeUp.clusters.at(-1))),
+    bottom: y.apply(Math.max(closeUp.machines[0] ?? 0, axes.machines[0] ?? 1))
+  };
+}
+
+function outline({left, top, right, bottom}: Box): SVGElement {
   return svg`<path d=${`M${left},${top}H${right}V${bottom}H${left}Z`} fill="none" stroke="var(--ink)" stroke-opacity="0.55" />`;
 }

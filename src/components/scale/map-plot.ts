@@ -3,19 +3,18 @@
 import * as Plot from "@observablehq/plot";
 import {svg} from "htl";
 import type {Tier} from "../../lib/catalog/schemas.js";
-import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import {formatNumber} from "../../lib/text/format.js";
 import type {AreaCell} from "./calculate-maps.js";
 import type {Palette} from "./legend.js";
-import {type MapFrame, pointOf} from "./map-frame.js";
+import {type Box, type MapFrame, pointOf} from "./map-frame.js";
 import {placeLabels} from "./map-labels.js";
 
 export interface MapContent {
   readonly cells: readonly AreaCell[];
   readonly palette: Palette;
   readonly tiers: readonly Tier[];
-  /** The fleets that will be marked on the map, which labels avoid. */
-  readonly markedFleets: readonly FleetPoint[];
+  /** The parts of the map that the overlay covers, which labels avoid. */
+  readonly covered: readonly Box[];
 }
 
 /** The page dims the marks of this class while they are stale. */
@@ -24,8 +23,8 @@ const className = "calculated";
 /** @param overlay is drawn on top, and can be updated without drawing the map again */
 export function mapPlot(frame: MapFrame, content: MapContent, overlay: SVGElement): Plot.PlotOptions {
   const {kind, axes, width, height, bounds} = frame;
-  const {cells, palette, tiers, markedFleets} = content;
-  const labels = placeLabels(frame, cells, tiers, markedFleets);
+  const {cells, palette, tiers, covered} = content;
+  const labels = placeLabels(frame, cells, tiers, covered);
   const areaLabels = labels.filter(({isTier}) => !isTier);
   const tierLabels = labels.filter(({isTier}) => isTier);
   const overLimit = cells.filter(({isOverLimit}) => isOverLimit);
@@ -37,7 +36,7 @@ export function mapPlot(frame: MapFrame, content: MapContent, overlay: SVGElemen
     y2: ({row}: AreaCell) => axes.machines[row]
   };
   const cell = {...edges, className, shapeRendering: "crispEdges"};
-  const divider = {className, stroke: "var(--bg)"};
+  const divider = {className, stroke: "var(--bg)", strokeOpacity: 0.55};
   const text = {
     x: "clusters",
     y: "machines",
@@ -54,10 +53,12 @@ export function mapPlot(frame: MapFrame, content: MapContent, overlay: SVGElemen
     marginTop: bounds.top,
     marginRight: width - bounds.right,
     marginBottom: height - bounds.bottom,
-    x: {...frame.x, label: `Workload clusters${scaleNote}`, tickFormat: formatNumber, ticks: clusterTicks(frame)},
-    y: {...frame.y, label: `Machines${scaleNote}`, tickFormat: formatThousands, ticks: machineTicks(frame)},
+    x: {...frame.x},
+    y: {...frame.y},
     color: {type: "identity"},
     marks: [
+      Plot.axisX({label: `Workload clusters${scaleNote}`, ticks: clusterTicks(frame), text: formatNumber}),
+      Plot.axisY({label: `Machines${scaleNote}`, ticks: machineTicks(frame), text: formatThousands}),
       () => hatchPattern(hatchId),
       Plot.rect(cells, {...cell, fill: ({area}: AreaCell) => palette.get(area.legend)}),
       Plot.rect(overLimit, {...cell, fill: `url(#${hatchId})`}),
@@ -138,9 +139,9 @@ function invalidCorner(frame: MapFrame): SVGElement | null {
   const end = pointOf(frame, {clusters: to, machines: to});
   const right = bounds.right + 1;
   const outline = `M${start.x},${bounds.bottom}V${start.y}L${end.x},${end.y}H${right}V${bounds.bottom}Z`;
-  const note = svg`<text text-anchor="end" fill="var(--soft)" y=${bounds.bottom - 22}>
-    <tspan x=${bounds.right}>Fewer machines</tspan><tspan x=${bounds.right} dy="14">than clusters</tspan>
-  </text>`;
+  const note = svg`<g text-anchor="end" fill="var(--soft)" transform=${`translate(${bounds.right},${bounds.bottom})`}>
+    <text y="-22">Fewer machines</text><text y="-8">than clusters</text>
+  </g>`;
   const hasNote = frame.kind === "whole" && bounds.right - start.x > NOTE_WIDTH;
   return svg`<g><path d=${outline} fill="var(--bg)" />${hasNote ? note : null}</g>`;
 }

@@ -7,7 +7,7 @@ import {chart} from "../chart.js";
 import {el} from "../dom.js";
 import type {AreaMap} from "./calculate-maps.js";
 import {createFrame, fleetAtPoint, type MapFrame, type MapKind} from "./map-frame.js";
-import {cursorMark, type MapOverlay, markedFleets, overlayMarks} from "./map-overlay.js";
+import {coveredBoxes, cursorMark, type MapOverlay, overlayMarks} from "./map-overlay.js";
 import {type MapContent, mapPlot} from "./map-plot.js";
 
 export interface MapViewOptions {
@@ -58,7 +58,7 @@ export function mapView({kind, name, onPoint, onSelect}: MapViewOptions): MapVie
     const figure = chart(title, (width) => {
       frame = createFrame(kind, axes, width);
       drawOverlay();
-      return mapPlot(frame, {...content, markedFleets: overlay ? markedFleets(frame, overlay) : []}, layers);
+      return mapPlot(frame, {...content, covered: overlay ? coveredBoxes(frame, overlay) : []}, layers);
     });
     element.replaceChildren(figure);
   }

@@ -27,6 +27,13 @@ export interface ScaleState {
   readonly path: PlannedPath | undefined;
 }
 
+interface DrawnMaps {
+  readonly maps: CalculatedMaps;
+  readonly mode: ColorMode;
+  /** The planner whose settings the maps are for; `undefined` while they have no cells. */
+  readonly planner: FleetPlanner | undefined;
+}
+
 const modeNames: Readonly<Record<ColorMode, string>> = {
   count: "Management clusters",
   limit: "Closest limit",
@@ -53,8 +60,7 @@ export class ScaleMaps {
   #mode: ColorMode = "count";
   #pointed: FleetPoint | undefined;
   #calculation = new AbortController();
-  /** The maps on screen, and the planner whose settings they are for. */
-  #drawn: {readonly maps: CalculatedMaps; readonly planner: FleetPlanner | undefined} | undefined;
+  #drawn: DrawnMaps | undefined;
 
   /** Shows the page's current state. It is fast enough to run on every frame. */
   show(state: ScaleState): void {
@@ -66,7 +72,7 @@ export class ScaleMaps {
 
     this.readout.replaceChildren(fleetReadout(live, this.#pointed));
     if (!this.#drawn) this.#draw(state, emptyMaps(live, baseline.plan.scenario), undefined);
-    if (this.#drawn?.planner !== plannerFor(live)) {
+    if (this.#drawn?.planner !== plannerFor(live) || this.#drawn.mode !== this.#mode) {
       this.#calculation.abort();
       this.#showProgress("stale", "Calculating…");
     } else this.#showProgress("waiting");
@@ -96,7 +102,7 @@ export class ScaleMaps {
   }
 
   #draw(state: ScaleState, maps: CalculatedMaps, planner: FleetPlanner | undefined): void {
-    this.#drawn = {maps, planner};
+    this.#drawn = {maps, mode: this.#mode, planner};
     const cells = [...maps.whole.cells, ...maps.closeUp.cells];
     const palette = createPalette(cells);
     const {tiers} = state.live.catalog;

@@ -173,7 +173,7 @@ function tierHeading(tier: Tier, isCurrent: boolean): Child {
 }
 
 function describeExample(input: ScaleTierPreset["input"]): Child {
-  return [describeFleet(input), el("small", "", `In ${formatCount(input.regions?.length ?? 1, "regions")}`)];
+  return [describeFleet(input), el("small", "", formatCount(input.regions?.length ?? 1, "regions"))];
 }
 
 function describeDedicatedNodes(input: ScenarioInput): string {
@@ -196,6 +196,6 @@ function describeAssumptions(catalog: Catalog): string {
   const platform = optionText(fields.platform, platformIdOf(scenario));
   return [
     `This table uses the default settings, not yours: ${runsOn(scenario).name} with ${platform}, on-premises prices, and existing hosts with no upfront cost.`,
-    `Calculated sizing includes N+1 and ${scenario.headroomPercent}% headroom. Hardware is what is required today, without growth.`
+    `Calculated sizing includes the listed dedicated nodes, N+1 and ${scenario.headroomPercent}% headroom. Hardware is what is required today, without growth.`
   ].join(" ");
 }

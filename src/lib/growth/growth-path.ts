@@ -41,7 +41,7 @@ export function findPathEvents(months: readonly PlannedMonth[]): PathEvent[] {
       month.problem && !before.problem && "Exceeds a limit"
     ].filter(Boolean);
     if (changes.length) return {...month, text: changes.join("; ")};
-    return index === months.length - 1 ? {...month, text: `Forecast ends with ${design}`} : [];
+    return index === months.length - 1 ? {...month, text: "End of the forecast"} : [];
   });
 }
 
