@@ -46,7 +46,8 @@ describe("Scale map", () => {
   });
 
   test("the cost map, its export and the Overview agree in the display currency", async () => {
-    const query = "?clusters=100&machines=2500&provider=aws&currency=EUR:0.92";
+    // This fleet is a corner of the coarse grid, so the export always has it.
+    const query = "?clusters=70&machines=1000&provider=aws&currency=EUR:0.92";
     const {page, problems} = await visit(`pages/scale.html${query}`);
     await page.getByRole("button", {name: "Cost", exact: true}).click();
     await untilStill(page);
@@ -55,7 +56,7 @@ describe("Scale map", () => {
 
     const [, vcpu = "", monthly = ""] = await readoutFigures(page);
     const rows = csvParse((await downloadOf(page, "Export map (CSV)")).replace("\ufeff", ""));
-    const row = rows.find(({Clusters, Machines}) => Clusters === "100" && Machines === "2500");
+    const row = rows.find(({Clusters, Machines}) => Clusters === "70" && Machines === "1000");
     expect([row?.vCPU, row?.["Monthly (EUR)"]]).toEqual([vcpu, monthly.replace(/\D/g, "")]);
 
     await open(page, inject("site") + (await page.evaluate(() => location.search)));

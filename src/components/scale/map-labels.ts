@@ -26,7 +26,7 @@ export interface MapLabel extends FleetPoint {
 /** The estimated size of a label, in pixels. */
 const CHARACTER_WIDTH = 6.4;
 const LABEL_HEIGHT = 13;
-const LABEL_PADDING = 4;
+const LABEL_PADDING = 6;
 /** Area labels line up at this share of the map's width if they can. */
 const PREFERRED_POSITION = {whole: 0.48, "close-up": 0.8};
 const DARKEST_LEVEL = 5;

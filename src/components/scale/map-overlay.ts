@@ -1,5 +1,6 @@
 /** Draws what moves over a map: the fleet, its growth path, the baseline and the cursor. It is redrawn on every frame of a drag. */
 
+import {pairs} from "d3-array";
 import {svg} from "htl";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import type {MapAxes} from "../../lib/sweep/map-axes.js";
@@ -17,7 +18,7 @@ export interface MapOverlay {
 }
 
 const EVENT_RADIUS = 9;
-const TAG = {width: 70, height: 20, distance: 46};
+const TAG = {width: 70, height: 20, distance: 50};
 
 export function overlayMarks(frame: MapFrame, {path, baseline, events = [], closeUp}: MapOverlay): SVGElement[] {
   const [fleet = baseline] = path;
@@ -42,10 +43,19 @@ export function overlayMarks(frame: MapFrame, {path, baseline, events = [], clos
 export function coveredBoxes(frame: MapFrame, {path, baseline, closeUp}: MapOverlay): Box[] {
   const [fleet = baseline] = path;
   const size = 2 * EVENT_RADIUS + 4;
-  const markers = [...path, baseline].map((marked) => boxAround(pointOf(frame, marked), size, size));
+  const points = path.map((month) => pointOf(frame, month));
+  const markers = [...points, pointOf(frame, baseline)].map((point) => boxAround(point, size, size));
+  const segments = pairs(points, (a, b) =>
+    boxAround({x: (a.x + b.x) / 2, y: (a.y + b.y) / 2}, Math.abs(a.x - b.x), Math.abs(a.y - b.y))
+  );
   const label =
     frame.kind === "whole" ? tagCenter(pointOf(frame, fleet), frame) : baselineLabelCenter(pointOf(frame, baseline));
-  return [...markers, boxAround(label, TAG.width, TAG.height), ...(closeUp ? [closeUpBox(frame, closeUp)] : [])];
+  return [
+    ...markers,
+    ...segments,
+    boxAround(label, TAG.width, TAG.height),
+    ...(closeUp ? [closeUpBox(frame, closeUp)] : [])
+  ];
 }
 
 /** Outlines a cell, with a dot on the fleet that it stands for. */
@@ -81,10 +91,9 @@ function baselineRing(point: Point, {kind}: MapFrame): SVGElement {
 
 /** The tag sits below and to the right of the dot, where a growth path does not go, but always inside the map. */
 function tagCenter({x, y}: Point, {bounds}: MapFrame): Point {
-  const hasRoomBelow = y + TAG.distance + TAG.height / 2 < bounds.bottom;
   return {
     x: Math.min(x + TAG.distance, bounds.right - TAG.width / 2),
-    y: hasRoomBelow ? y + TAG.distance : y - TAG.distance
+    y: Math.min(y + TAG.distance, bounds.bottom - TAG.height / 2)
   };
 }
 

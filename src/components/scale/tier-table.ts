@@ -20,7 +20,6 @@ import {show} from "../explain.js";
 import type {LivePlan} from "../live-plan.js";
 import {openScenario} from "../scenario.js";
 import {number, scrolling} from "../table.js";
-import {describeFleet} from "./readout.js";
 
 interface TierColumn {
   readonly preset: ScaleTierPreset;
@@ -173,7 +172,10 @@ function tierHeading(tier: Tier, isCurrent: boolean): Child {
 }
 
 function describeExample(input: ScaleTierPreset["input"]): Child {
-  return [describeFleet(input), el("small", "", formatCount(input.regions?.length ?? 1, "regions"))];
+  return [
+    formatCount(input.clusters, "clusters"),
+    el("small", "", `${formatCount(input.machines, "machines")}, ${formatCount(input.regions?.length ?? 1, "regions")}`)
+  ];
 }
 
 function describeDedicatedNodes(input: ScenarioInput): string {
