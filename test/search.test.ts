@@ -90,7 +90,7 @@ test("glossary terms lead to the right place", () => {
       "existing hosts": /^setting ownHosts$/,
       "new servers": /^bill$|^setting hosts$/,
       "bill of materials": /^bill$|^index#bill$/,
-      tier: /^index#bill$/,
+      tier: /^index#bill$|^scale#tiers$/,
       "dedicated nodes": /^setting \w+Nodes$/,
       "global tier": /^bill$/,
       "fleet controller": /^setting fleetController$/,

@@ -1,8 +1,7 @@
 import {csvParse} from "d3-dsv";
 import type {Page} from "playwright-core";
-import {describe, expect, inject, test} from "vitest";
-import {downloadOf, headlineOf, visit} from "./browser.js";
-import {open} from "./settled.js";
+import {describe, expect, test} from "vitest";
+import {downloadOf, goTo, headlineOf, visit} from "./browser.js";
 import {frame, pressEach, untilStill} from "./still.js";
 
 const wholeMap = (page: Page) => page.getByRole("application", {name: "Scale map"});
@@ -59,9 +58,10 @@ describe("Scale map", () => {
     const row = rows.find(({Clusters, Machines}) => Clusters === "70" && Machines === "1000");
     expect([row?.vCPU, row?.["Monthly (EUR)"]]).toEqual([vcpu, monthly.replace(/\D/g, "")]);
 
-    await open(page, inject("site") + (await page.evaluate(() => location.search)));
-    const keyFigures = await page.locator(".key-figures button.number").allTextContents();
-    expect(keyFigures).toEqual(expect.arrayContaining([vcpu, monthly]));
+    await goTo(page, "Overview");
+    await page.locator(".key-figures").waitFor();
+    const keyFigures = () => page.locator(".key-figures button.number").allTextContents();
+    await expect.poll(keyFigures).toEqual(expect.arrayContaining([vcpu, monthly]));
     expect(problems).toEqual([]);
   });
 

@@ -4,7 +4,6 @@ import type {ScaleTierRow} from "../../data/scale-tier-table.js";
 import {diskPath, explainWithBom} from "../../lib/bom/explain.js";
 import type {Tier} from "../../lib/catalog/schemas.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {once} from "../../lib/model/once.js";
 import {plan} from "../../lib/plan/plan.js";
 import {fields, type ScenarioInput} from "../../lib/scenario/fields.js";
 import {optionText} from "../../lib/scenario/link.js";
@@ -30,16 +29,31 @@ interface TierColumn {
 
 type Figure = {[Key in keyof ScaleTierRow]: ScaleTierRow[Key] extends number ? Key : never}[keyof ScaleTierRow];
 
-/**
- * Returns the table, with the current fleet's tier marked. It is built again only when that tier or the currency changes.
- *
- * @param catalog the tables with the price book that the loader used
- */
-export const tierTable: (rows: readonly ScaleTierRow[], catalog: Catalog, live: LivePlan) => HTMLElement = once(
-  buildTierTable,
-  (rows, catalog, {plan, currency}) => [rows, catalog, `${plan.tier.id} ${currency.code} ${currency.rate}`],
-  1
-);
+export interface TierTable {
+  readonly element: HTMLElement;
+  /** Marks the current fleet's tier. The table is built again only when that tier or the currency changes. */
+  readonly show: (live: LivePlan) => void;
+}
+
+/** @param catalog the tables with the price book that the loader used */
+export function tierTable(rows: readonly ScaleTierRow[], catalog: Catalog): TierTable {
+  const element = el("div", "");
+  let shownKey = "";
+
+  function showPlan(live: LivePlan): void {
+    const key = JSON.stringify([live.plan.tier.id, live.currency]);
+    if (key === shownKey) return;
+    shownKey = key;
+
+    // Opening a plan replaces the button that was pressed, so its successor takes the focus.
+    const buttons = () => [...element.querySelectorAll("button")];
+    const focused = buttons().findIndex((candidate) => candidate.matches(":focus"));
+    element.replaceChildren(buildTierTable(rows, catalog, live));
+    buttons()[focused]?.focus();
+  }
+
+  return {element, show: showPlan};
+}
 
 function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: LivePlan): HTMLElement {
   const {currency} = live;
