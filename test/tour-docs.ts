@@ -107,7 +107,7 @@ function tourSteps(catalog: Catalog): TourStep[] {
       question: "When do we outgrow one for all, at 30 % a year?",
       answer: growthHeadline(ahead, catalog),
       next: "The table says what to order by when. Put in how long your orders take.",
-      link: at("pages/growth.html", {...single, ...growth})
+      link: at("pages/limits.html", {...single, ...growth})
     },
     {
       question: "What do we propose?",

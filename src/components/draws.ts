@@ -63,6 +63,13 @@ export const designZones = (input: ScenarioInput, kind: SliderKind, range: Slide
 export const budgetOf = (input: ScenarioInput): Promise<Answers["budget"]> =>
   ask(simulator, "budget", input, {about: "budget", today: today()}, uncertaintyParameters());
 
+/** Returns how each uncertain parameter moves the amortized monthly cost. */
+export const sensitivityOf = (input: ScenarioInput): Promise<Answers["outcome"]> =>
+  ask(simulator, "outcome", input, {about: "outcome", outcome: "month"}, uncertaintyParameters());
+
+export const growthRiskOf = (input: ScenarioInput): Promise<Answers["growth"]> =>
+  ask(simulator, "growth", input, {about: "growth", today: today()}, uncertaintyParameters());
+
 function uncertaintyParameters(): string {
   const parameters = location.search.slice(1).split("&");
   return parameters.filter((parameter) => parameter.startsWith("u.")).join("&");

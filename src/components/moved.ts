@@ -2,6 +2,7 @@ import {pageAt} from "./site-pages.js";
 
 /** Pages of before, below pages/, with the page and the section that took them over. */
 export const movedPages: Readonly<Record<string, string>> = {
+  growth: "limits#forecast",
   uncertainty: "cost#uncertainty",
   compare: "memo#figures",
   tour: "memo#order",
@@ -14,6 +15,7 @@ export const movedPages: Readonly<Record<string, string>> = {
 const movedSections: Readonly<Record<string, string>> = {
   "#bill": "#where #beside",
   "#notices": "#missing bill#notices cost#notices growth#notices layouts#notices limits#notices",
+  "#steps": "growth#steps",
   "bill#layout": "bill#by-role-and-by-region",
   "configuration#files": "configuration#alerts configuration#alert- configuration#lab",
   "configuration#plan": "configuration#checklist configuration#phases",
@@ -21,12 +23,12 @@ const movedSections: Readonly<Record<string, string>> = {
     "configuration#diagrams configuration#reading configuration#tools configuration#trouble- configuration#fix-",
   "configuration#upgrade":
     "configuration#assumptions configuration#batches configuration#limits configuration#provisioning",
-  "cost#books": "cost#commitments",
   "cost#lines": "cost#fits cost#hosts",
+  "cost#payments": "cost#growth growth#cost growth#payments",
   "cost#uncertainty": "cost#chances cost#detail cost#limits cost#parameters cost#results cost#turning",
-  "growth#cost": "cost#growth growth#payments",
-  "growth#fleet": "growth#growth",
-  "layouts#layouts": "layouts#diagram layouts#failures layouts#scatter layouts#step",
+  "layouts#failures": "limits#failures",
+  "layouts#layouts": "layouts#diagram layouts#scatter layouts#step",
+  "limits#forecast": "growth#fleet growth#growth",
   "limits#quotas": "configuration#providers",
   "measurements#beside": "bill#beside cost#bases",
   "measurements#figures":
@@ -57,16 +59,29 @@ export function sectionNow(section: string): string {
 const names = (one: string, section: string) => (one.endsWith("-") ? section.startsWith(one) : section === one);
 
 /** What only some plans have, with the section in its place for the others. */
-const standIns = {"file-": "files", quotas: "provider"};
+const standIns = {"file-": "files"};
 
 export const standInFor = (id: string) => Object.entries(standIns).find(([one]) => names(one, id))?.[1] ?? "";
+
+/** Returns the section that took over a moved page, or the part of it that `hash` names. */
+export function sectionOfMovedPage(page: string, hash: string): string {
+  const target = movedPages[page] ?? "";
+  if (!hash) return target;
+  const moved = sectionNow(page + hash);
+  return moved === page + hash ? sectionNow(target.replace(/#.*/, "") + hash) : moved;
+}
+
+/** Returns the address of a section with the current scenario. `root` is the relative path to the Overview. */
+export function addressOf(section: string, root: string): string {
+  const [page = "", id] = section.split("#");
+  return `${root}${page && `pages/${page}.html`}${location.search}#${id}`;
+}
 
 export function followSection(): void {
   const page = pageAt(location.pathname).path.replace("pages/", "");
   const asked = page + location.hash;
   const now = sectionNow(asked);
   if (now === asked) return;
-  const [next = "", section] = now.split("#");
-  const there = `${page ? "../" : "./"}${next && `pages/${next}.html`}${location.search}`;
-  location.replace(`${next === page ? "" : there}#${section}`);
+  const [next, section] = now.split("#");
+  location.replace(next === page ? `#${section}` : addressOf(now, page ? "../" : "./"));
 }

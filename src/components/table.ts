@@ -120,6 +120,6 @@ export function firstFew(items: readonly HTMLElement[], few: number): HTMLElemen
 const isEmpty = (cell: Cell): boolean => cell === undefined || cell === "" || cell === "–";
 
 function isNumber(cell: Cell): boolean {
-  if (typeof cell === "string") return /^[+−]?\$?[\d.,]+%?$/.test(cell);
+  if (typeof cell === "string") return /^[+−]?(?:\p{Sc}|\S+\u00a0)?[\d.,]+%?$/u.test(cell);
   return typeof cell === "number" || (cell instanceof HTMLElement && cell.matches(".number"));
 }

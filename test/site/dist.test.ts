@@ -1,7 +1,7 @@
 import {existsSync, readdirSync, readFileSync, statSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {expect, inject, test} from "vitest";
-import {movedPages, sectionNow} from "../../src/components/moved.js";
+import {movedPages, sectionNow, sectionOfMovedPage} from "../../src/components/moved.js";
 import {paths} from "./browser.js";
 
 const out = inject("dist");
@@ -35,11 +35,25 @@ test("every section that a released page had leads to one that is there", () => 
   const sections = readFileSync("test/released/anchors.txt", "utf8").trim().split("\n");
   const missing = sections.filter((section) => {
     const [page = "", id] = section.split("#");
-    const [name, now] = sectionNow(`${movedPages[page]?.split("#")[0] ?? page}#${id}`).split("#");
+    const [name, now] = (page in movedPages ? sectionOfMovedPage(page, `#${id}`) : sectionNow(section)).split("#");
     const source = readFileSync(name ? `src/pages/${name}.md` : "src/index.md", "utf8");
     return !source.includes(`id="${now}"`) && !source.includes(`id: "${now}"`);
   });
   expect(missing).toEqual([]);
+});
+
+test("the sections of the Forecast page lead to Limits, Cost and the Overview", () => {
+  const hashes = ["", "#limits", "#purchases", "#fleet", "#cost", "#payments", "#steps", "#notices"];
+  expect(hashes.map((hash) => sectionOfMovedPage("growth", hash))).toEqual([
+    "limits#forecast",
+    "limits#limits",
+    "limits#purchases",
+    "limits#forecast",
+    "cost#payments",
+    "cost#payments",
+    "#steps",
+    "#notices"
+  ]);
 });
 
 test("a row that had an address leads to its section", () => {

@@ -60,3 +60,16 @@ test("addresses of before lead to the page that took them over, with their scena
     await expect.poll(() => page.locator(`#${section}`).count()).toBe(1);
   }
 });
+
+test("a section that moved to another page opens there, with its scenario", async () => {
+  const {page} = await visit("pages/workload");
+  const query = "?clusters=300&basis=demand";
+  for (const [old, hash, now] of [
+    ["growth", "#cost", `pages/cost.html${query}#payments`],
+    ["growth", "#steps", `${query}#steps`],
+    ["limits", "#failures", `pages/layouts.html${query}#failures`]
+  ]) {
+    await page.goto(`${inject("site")}pages/${old}.html${query}&v=${VERSION}${hash}`, {waitUntil: "commit"});
+    await expect.poll(() => page.url()).toBe(inject("site") + now);
+  }
+});

@@ -1,9 +1,12 @@
 import type {PriceBookId} from "../catalog/price-books.js";
+import type {CostForecast} from "../growth/annual-cost.js";
 import type {GrowthAhead} from "../growth/growth.js";
+import type {LimitsForecast} from "../growth/limits-forecast.js";
 import type {ReserveNow} from "../growth/reserve.js";
 import type {DesignZone, SliderKind} from "../plan/design-zones.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import type {SliderRange} from "../scenario/slider-range.js";
+import type {MarginalCost} from "../whatif/marginal-cost.js";
 import type {GrowthRisk} from "./growth-risk.js";
 import type {LayoutsAhead} from "./layouts-ahead.js";
 import type {Forecast, OverviewDetails} from "./overview.js";
@@ -21,6 +24,8 @@ export interface RiskSetting {
 
 export type Question =
   | {readonly about: "risk"}
+  | {readonly about: "marginal"}
+  | ({readonly about: "cost" | "limits"} & SeenFrom)
   | {readonly about: "outcome"; readonly outcome: Outcome}
   | ({readonly about: "growth"} & SeenFrom)
   | {readonly about: "zones"; readonly kind: SliderKind; readonly range: SliderRange}
@@ -45,6 +50,9 @@ export interface Answers {
   readonly layouts: LayoutsAhead;
   readonly money: Pick<GrowthAhead, "money" | "payments"> & {readonly reserve: ReserveNow | undefined};
   readonly budget: number | undefined;
+  readonly cost: CostForecast | undefined;
+  readonly marginal: MarginalCost | undefined;
+  readonly limits: LimitsForecast;
 }
 
 export interface OutcomeWords {

@@ -41,7 +41,11 @@ export function riskService(tables: RiskTables): RiskService {
       return (await import("./layouts-ahead.js")).layoutsAhead(input, catalog, question.today);
     if (question.about === "zones")
       return findDesignZones(completeScenario(input, catalog), question.kind, question.range, catalog);
+    if (question.about === "marginal")
+      return (await import("../whatif/marginal-cost.js")).computeMarginalCost(input, catalog);
     const ahead = grown(input, catalog, question.today);
+    if (question.about === "cost") return (await import("../growth/annual-cost.js")).forecastCost(ahead);
+    if (question.about === "limits") return (await import("../growth/limits-forecast.js")).forecastLimits(ahead);
     if (question.about === "forecast") return (await import("./overview.js")).summarizeForecast(ahead);
     if (question.about === "overview") return (await import("./overview.js")).computeOverviewDetails(ahead);
     if (question.about === "money")

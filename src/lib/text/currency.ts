@@ -1,6 +1,6 @@
 /** Formats money in the display currency. Prices and plans are always in USD, and only what is shown is converted. */
 
-import {formatDecimal, formatNumber} from "./format.js";
+import {formatCents, formatDecimal, formatNumber} from "./format.js";
 
 export interface Currency {
   /** An ISO 4217 code such as "EUR", or any other name that the user entered. */
@@ -25,6 +25,13 @@ export function displayCurrency({currency = {}}: {readonly currency?: Readonly<R
 export function formatAmount(amount: number, currency: Currency): string {
   const whole = Math.round(amount);
   return `${whole < 0 ? "−" : ""}${prefixOf(currency)}${formatNumber(Math.abs(whole))}`;
+}
+
+/** Formats an amount that is already in the currency with decimals, two by default: "€4.26". */
+export function formatFractionalAmount(amount: number, currency: Currency, write = formatCents): string {
+  const digits = write(Math.abs(amount));
+  const isNegative = amount < 0 && /[1-9]/.test(digits);
+  return `${isNegative ? "−" : ""}${prefixOf(currency)}${digits}`;
 }
 
 /** Converts USD to the currency and formats the result in whole units. */

@@ -13,19 +13,11 @@ import type {Region} from "../scenario/field-kinds.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 
 /** The same fleet in each book that is at hand, whatever book the scenario names. */
-export function booksCompared(
-  {regions, ...input}: ScenarioInput,
-  catalogs: Readonly<Partial<Record<PriceBookId, Catalog>>>
-) {
+export function booksCompared(input: ScenarioInput, catalogs: Readonly<Partial<Record<PriceBookId, Catalog>>>) {
   const books = priceBooks.flatMap((id) => catalogs[id]?.prices ?? []);
   return books.flatMap((book) => {
     const catalog = catalogs[book.id];
-    const there = {
-      ...input,
-      ...(regions && {regions: regionsIn(book, regions, books)}),
-      priceBook: book.id,
-      ownBook: book.own
-    };
+    const there = moveToPriceBook(input, book, books);
     const {cost, bought, scenario} = (catalog && plan(there, catalog)) ?? {};
     if (!catalog || !cost || !bought || !scenario) return [];
     const threads = hardwareThreads(bought, {book, scenario, catalog});
@@ -42,6 +34,12 @@ export function booksCompared(
       unpriced: cost.unpriced.length
     };
   });
+}
+
+/** Returns the same fleet with the prices of another book, in that book's nearest regions. */
+export function moveToPriceBook(input: ScenarioInput, book: PriceBook, books: readonly PriceBook[]): ScenarioInput {
+  const {regions} = input;
+  return {...input, ...(regions && {regions: regionsIn(book, regions, books)}), priceBook: book.id, ownBook: book.own};
 }
 
 /** The cost with each commitment; none for own hardware, which is bought, not rented. */

@@ -1,0 +1,146 @@
+/** Today's cost by tier, and by region, management cluster or cost type. It follows a slider live. */
+
+import {max} from "d3-array";
+import {type CostKey, costKeys} from "../../lib/bom/bom.js";
+import {type BomGroup, type BomTotals, groupBom, sumLines} from "../../lib/bom/groups.js";
+import {FLEET, inWholeUsd} from "../../lib/cost/cost.js";
+import {ownHostsOf, ownHostsWords} from "../../lib/cost/own-hosts.js";
+import {kindName} from "../../lib/cost/pricing.js";
+import {say} from "../../lib/model/say.js";
+import {costOnSharedHosts} from "../../lib/plan/headline.js";
+import {convertAmounts, formatAmount} from "../../lib/text/currency.js";
+import {escaped, formatPercent, upperFirst} from "../../lib/text/format.js";
+import {mayAddPurchase} from "../bom-table.js";
+import {moneyDelta} from "../delta.js";
+import {type Child, deferred, el, segmentedControl} from "../dom.js";
+import type {LivePlan} from "../live-plan.js";
+import {meter} from "../meter.js";
+import {number} from "../table.js";
+import {type AmountRow, amountTable} from "./amount-table.js";
+import {type CostView, costedBoms} from "./view.js";
+
+const groupingNames = {region: "Region", cluster: "Management cluster", kind: "Cost type"} as const;
+type Grouping = keyof typeof groupingNames;
+
+/** The choice outlives the table, which is rebuilt on every change. */
+let grouping: Grouping = "region";
+
+const columns: Readonly<Record<CostKey, {heading: string; ofLines: string; ofPlan: string}>> = {
+  upfront: {heading: "Upfront", ofLines: "atStart", ofPlan: "upfront"},
+  monthly: {heading: "Monthly", ofLines: "eachMonth", ofPlan: "eachMonth"},
+  amortized: {heading: "Amortized monthly", ofLines: "month", ofPlan: "month"}
+};
+
+export function costByTier(view: CostView): HTMLElement {
+  return el("div", "", el("div", "section-head", el("h2", "", "Cost by tier")), bomBreakdown(view, "tier"));
+}
+
+export function costByGrouping(view: CostView): HTMLElement {
+  const root = el("div", "");
+  const select = (next: Grouping) => {
+    grouping = next;
+    render();
+  };
+  const render = () => {
+    const title = el("h2", "", `Cost by ${grouping === "kind" ? "type" : groupingNames[grouping].toLowerCase()}`);
+    const control = segmentedControl("Group the cost by", groupingNames, grouping, select);
+    root.replaceChildren(
+      el("div", "section-head", title, el("span", "actions", control)),
+      grouping === "region" ? bomBreakdown(view, "region") : amortizedBreakdown(view.live, grouping)
+    );
+  };
+  render();
+  return root;
+}
+
+/** Explains how shared hardware is charged to the rows. A cloud plan needs no note. */
+export function allocationNote({plan, catalog, currency}: LivePlan): HTMLElement | "" {
+  const {cost, scenario} = plan;
+  if (cost?.priceBook !== "onprem") return "";
+
+  const ownHosts = ownHostsOf(plan, catalog);
+  const notes = [
+    say(catalog, "cost-shares"),
+    costOnSharedHosts(cost, scenario, catalog),
+    ownHosts && ownHostsWords(ownHosts, catalog)
+  ];
+  return el("p", "footnote", convertAmounts(notes.filter(Boolean).join(" "), currency));
+}
+
+function bomBreakdown(view: CostView, by: "tier" | "region"): HTMLElement {
+  const {live, forecast} = view;
+  const {currency} = live;
+  const {bom, before} = costedBoms(view);
+  const total = sumLines(bom.lines);
+  const groups = groupBom(bom, by);
+  const groupsBefore = new Map(groupBom(before, by).map((group) => [group.key, group]));
+  const largest = max(groups, ({amortized}) => amortized) ?? 0;
+
+  const isShown = {upfront: total.upfront > 0, monthly: true, amortized: total.amortized !== total.monthly};
+  const keys = costKeys.filter((key) => isShown[key]);
+  const write = (amount: number) => formatAmount(amount, currency);
+  const cells = (values: BomTotals, baseline: BomTotals | undefined, pathOf: (key: CostKey) => string): Child[] =>
+    keys.map((key) => {
+      const path = pathOf(key);
+      const text = path ? number(values[key], path, write) : write(values[key]);
+      const cell = [values[key] ? text : "–", moneyDelta(values[key], baseline?.[key] ?? 0, currency)];
+      const needsForecast = key === "upfront" && !path && mayAddPurchase(live);
+      return needsForecast ? deferred(el("span", "", cell), forecast?.input === live.input) : cell;
+    });
+
+  const toRow = (group: BomGroup): AmountRow => {
+    const pathOf = (key: CostKey) => group.condition && `cost.byLine.${group.condition}.${columns[key].ofLines}.plan`;
+    const color = group.tier ? `var(--tier-${group.tier})` : "var(--edge)";
+    return {
+      label: group.name,
+      cells: [
+        ...shareCells(group.amortized, largest, total.amortized, by === "region" ? "var(--accent)" : color),
+        ...cells(group, groupsBefore.get(group.key), pathOf)
+      ]
+    };
+  };
+  const totalPath = (key: CostKey) =>
+    key === "upfront" && mayAddPurchase(live) ? "" : `cost.${columns[key].ofPlan}.plan`;
+
+  return amountTable(
+    `Cost by ${by}`,
+    [upperFirst(by), "", "Share", ...keys.map((key) => columns[key].heading)],
+    groups.map(toRow),
+    [{label: "Total", cells: ["", "", ...cells(total, sumLines(before.lines), totalPath)], kind: "total"}]
+  );
+}
+
+/** The plan splits only the amortized cost by management cluster and by cost type. */
+function amortizedBreakdown({plan: {cost}, currency}: LivePlan, by: "cluster" | "kind"): HTMLElement {
+  if (!cost) return el("div", "");
+
+  const field = by === "cluster" ? "byManagementCluster" : "byKind";
+  const named =
+    by === "cluster"
+      ? cost.byManagementCluster.map(({id, month}) => ({id, month, name: id === FLEET ? "Shared by the fleet" : id}))
+      : cost.byKind.map(({id, month}) => ({id, month, name: upperFirst(kindName(id))}));
+  const parts = named.filter(({month}) => month.plan > 0);
+  const total = Math.round(cost.month.plan * currency.rate);
+  const amounts = inWholeUsd(
+    parts.map(({month}) => month.plan * currency.rate),
+    total
+  );
+
+  const write = (amount: number) => formatAmount(amount, currency);
+  const rows = parts.map(({id, name}, index): AmountRow => {
+    const amount = amounts[index] ?? 0;
+    const figure = number(amount, `cost.${field}.${escaped(id)}.month.plan`, write);
+    return {label: name, cells: [...shareCells(amount, max(amounts) ?? 0, total, "var(--accent)"), figure]};
+  });
+  return amountTable(
+    `Cost by ${groupingNames[by].toLowerCase()}`,
+    [groupingNames[by], "", "Share", columns.amortized.heading],
+    rows,
+    [{label: "Total", cells: ["", "", number(total, "cost.month.plan", write)], kind: "total"}]
+  );
+}
+
+/** Returns a bar that is scaled to the largest row, and the share of the total. */
+function shareCells(amount: number, largest: number, total: number, color: string): Child[] {
+  return amount ? [meter([{share: amount / largest, color}]), formatPercent(amount / total)] : ["", "–"];
+}

@@ -1,0 +1,93 @@
+/** Compares on-demand prices with each commitment, per year and over the planning horizon. */
+
+import {commitmentWords, priceBookNames} from "../../lib/catalog/price-books.js";
+import {tcoLabel} from "../../lib/cost/cost.js";
+import {roundAnnualCosts} from "../../lib/growth/annual-cost.js";
+import {dateText} from "../../lib/growth/dates.js";
+import {say} from "../../lib/model/say.js";
+import {formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
+import {el} from "../dom.js";
+import type {Background, LivePlan} from "../live-plan.js";
+import {changeButton} from "../scenario.js";
+import {type AmountRow, amountOrDash, amountTable} from "./amount-table.js";
+import {exportButton} from "./export-button.js";
+import type {CommitmentOption} from "./forecasts.js";
+
+export function commitmentComparison(result: Background<readonly CommitmentOption[]>): HTMLElement {
+  const {plan, currency, value: options} = result;
+  const [onDemand] = options;
+  if (!onDemand) return el("div", "");
+
+  const onDemandTco = roundAnnualCosts(onDemand, currency).tco.total;
+  const lines = options.map((option) => {
+    const {commitment, money} = option;
+    const {tco} = roundAnnualCosts(option, currency);
+    const first = [money.atStart, money.eachMonth, money.amortizedMonthly].map((usd) =>
+      Math.round(usd * currency.rate)
+    );
+    return {
+      commitment,
+      name: upperFirst(commitmentWords[commitment]),
+      amounts: [...first, ...tco.years, tco.total],
+      savings: onDemandTco - tco.total
+    };
+  });
+
+  const rows = lines.map(({commitment, name, amounts, savings}): AmountRow => {
+    const isSelected = commitment === plan.scenario.commitment;
+    const select = changeButton("Select", {commitment}, `Purchase option: ${commitmentWords[commitment]}.`);
+    select.ariaLabel = `Select: ${name}`;
+    return {
+      label: name,
+      cells: [
+        ...amounts.map((amount) => amountOrDash(amount, currency)),
+        savings ? `${formatAmount(savings, currency)} (${formatPercent(savings / onDemandTco)})` : "–",
+        isSelected ? el("span", "tag", "This plan") : select
+      ],
+      kind: isSelected ? "selected" : undefined
+    };
+  });
+
+  const headings = [
+    "Purchase option",
+    "Upfront",
+    "Monthly",
+    "Amortized monthly",
+    ...onDemand.years.map(({name}) => `${name} total`),
+    tcoLabel(onDemand.money.months),
+    "Savings"
+  ];
+  const exported = lines.map(({name, amounts, savings}) => [name, ...amounts, savings]);
+  return el(
+    "div",
+    "",
+    el(
+      "div",
+      "section-head",
+      el("h2", "", "On demand vs. commitments"),
+      el("small", "", describeCommitmentKind(result)),
+      el("span", "actions", exportButton(result, "commitments", headings, exported))
+    ),
+    amountTable("On demand vs. commitments", [...headings, ""], rows),
+    el("p", "footnote", "Commitments cover only instances. ", describePrepayments(result))
+  );
+}
+
+function describeCommitmentKind({plan: {cost, scenario}, catalog}: LivePlan): string {
+  if (cost?.ownBook) return `${priceBookNames[scenario.priceBook]} commitments, with prices from "${cost.ownBook}"`;
+  return say(catalog, `commitment-kind/${scenario.priceBook}`);
+}
+
+function describePrepayments({value: options, currency}: Background<readonly CommitmentOption[]>): string {
+  const prepaid = options.filter(({money}) => money.atStart > money.ownAtStart);
+  const [first] = prepaid;
+  if (!first) return "";
+
+  const residuals = prepaid
+    .filter(({residualValue}) => residualValue > 1)
+    .map(({commitment, residualValue}) => `${formatMoney(residualValue, currency)} (${commitmentWords[commitment]})`);
+  const timing = "Annual totals count each prepayment in the year it is paid, including the upfront payment.";
+  if (!residuals.length) return timing;
+  return `${timing} The TCO includes prepayments for use after ${dateText(first.money.until)}: ${formatList(residuals)}.`;
+}

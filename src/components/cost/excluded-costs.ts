@@ -1,0 +1,48 @@
+/** The forms for costs that no price book has. Amounts are entered in USD. */
+
+import {sort} from "d3-array";
+import {say} from "../../lib/model/say.js";
+import {licenceUnits, oneTimeItems, ownCostItems} from "../../lib/scenario/price-fields.js";
+import {amountBox} from "../amounts.js";
+import {el} from "../dom.js";
+import type {LivePlan} from "../live-plan.js";
+import {table} from "../table.js";
+
+const recurringIds: readonly string[] = ownCostItems;
+const oneTimeIds: readonly string[] = oneTimeItems;
+
+export function excludedCosts({input, plan, catalog}: LivePlan): HTMLElement {
+  const boxFor = (id: string, item: string) => {
+    if (oneTimeIds.includes(id))
+      return amountBox(input, "oneTimeCosts", id, `${item} (one-time cost in USD)`, {
+        unit: "USD",
+        placeholder: "USD, one-time"
+      });
+    if (!recurringIds.includes(id)) return "";
+    return amountBox(input, "ownCosts", id, `${item} (USD/month)`, {unit: "USD/month", placeholder: "USD/month"});
+  };
+  const excluded = sort(plan.cost?.notIncluded ?? [], ({id}) => rank(id)).map(({id, item, why}) => ({
+    Item: el("span", "", item, el("small", "", why)),
+    "Your cost (USD)": boxFor(id, item)
+  }));
+
+  const licenses = licenceUnits.map((id) => {
+    const name = say(catalog, `licences/${id}`);
+    return {
+      Item: name,
+      "Unit price (USD/year)": amountBox(input, "licences", id, `${name} (USD/year)`, {unit: "USD/year"})
+    };
+  });
+
+  return el(
+    "div",
+    "two",
+    el("div", "", table("Excluded costs: enter an amount to include it", excluded, {few: excluded.length})),
+    el("div", "", table("Platform licenses: enter the price for the unit that your vendor bills by", licenses))
+  );
+}
+
+/** Licenses come first because they are often the largest cost. Items that take no amount come last. */
+function rank(id: string): number {
+  return [id === "licences", oneTimeIds.includes(id), recurringIds.includes(id), true].indexOf(true);
+}

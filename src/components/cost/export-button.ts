@@ -1,0 +1,24 @@
+/** Exports a table of amounts as it is on screen, in the display currency. */
+
+import {type Cell, formatCsv} from "../../lib/text/format.js";
+import {button} from "../dom.js";
+import {fileName, save} from "../files.js";
+import type {LivePlan} from "../live-plan.js";
+
+/** @param rows the cells of each row, in the order of `headings` */
+export function exportButton(
+  {plan, currency}: LivePlan,
+  title: string,
+  headings: readonly string[],
+  rows: readonly (readonly Cell[])[]
+): HTMLElement {
+  const exportTable = () => {
+    const records = rows.map((cells) => ({
+      ...Object.fromEntries(headings.map((heading, column) => [heading, cells[column]])),
+      Currency: currency.code
+    }));
+    const name = fileName(title.replaceAll(" ", "-"), plan.scenario, "csv");
+    save(name, formatCsv([...headings, "Currency"], records), "text/csv");
+  };
+  return Object.assign(button("Export CSV", exportTable), {ariaLabel: `Export CSV: ${title}`});
+}

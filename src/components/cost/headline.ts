@@ -1,0 +1,49 @@
+/** The Cost page's heading, and the lead that says what the figures leave out. */
+
+import {bookOf, priceBookNames} from "../../lib/catalog/price-books.js";
+import {estimateWorkloadFees} from "../../lib/cost/workload-fees.js";
+import {isSpread, priceWords} from "../../lib/plan/headline.js";
+import {describeProblem} from "../../lib/plan/summary.js";
+import {convertAmounts, formatMoney, USD} from "../../lib/text/currency.js";
+import {formatCount, formatExact, sentences} from "../../lib/text/format.js";
+import {el} from "../dom.js";
+import type {LivePlan} from "../live-plan.js";
+
+/** Returns, for example, "The management plane costs $7,673/month on-premises, including hardware". */
+export function describeCost({plan: {cost, scenario}, currency}: LivePlan): string {
+  const isOnPremises = scenario.priceBook === "onprem";
+  const place = isOnPremises ? "on-premises" : `on ${priceBookNames[scenario.priceBook]}`;
+  if (!cost || (cost.unpriced.length && !cost.month.high)) return `This plan has no prices ${place}`;
+
+  const included = isSpread(cost) ? `, including ${isOnPremises ? "hardware" : "prepayments"}` : "";
+  return `The management plane costs ${formatMoney(cost.month.plan, currency)}/month ${place}${included}`;
+}
+
+export function costLead(live: LivePlan): HTMLElement {
+  const {plan, catalog, currency} = live;
+  const problem = describeProblem(plan, catalog);
+  // The first sentence repeats the heading.
+  const terms = sentences(priceWords(plan, catalog)).slice(1);
+  const rate = currency.code === USD.code ? [] : [`1 USD = ${formatExact(currency.rate)} ${currency.code}.`];
+  return el(
+    "span",
+    "",
+    problem && el("b", "warning", `${convertAmounts(problem, currency)} `),
+    [describeScope(live), ...terms, ...rate].join(" ")
+  );
+}
+
+function describeScope({plan, catalog: {prices}, currency}: LivePlan): string {
+  if (plan.bill.some(({role}) => role === "hosted-control-planes"))
+    return "Hosted control planes are included, but the machines of the workload clusters are out of scope.";
+
+  const scope = "Workload clusters are out of scope";
+  const fees = prices && estimateWorkloadFees(plan.scenario, prices);
+  if (fees) {
+    const amount = `${formatMoney(fees.monthly, currency)}/month for ${formatCount(fees.clusters, "clusters")}`;
+    return `${scope}, including their managed control plane fees (${amount} at list price).`;
+  }
+  return bookOf(plan.scenario.provider) === "onprem"
+    ? `${scope}.`
+    : `${scope}, including any managed control plane fees.`;
+}

@@ -1,0 +1,111 @@
+/** The five standard money figures. The first three are live, and the TCO and the P90 budget come from workers. */
+
+import type {CostKey} from "../../lib/bom/bom.js";
+import {sumLines} from "../../lib/bom/groups.js";
+import {paidOnce, prepaidMonths, tcoLabel} from "../../lib/cost/cost.js";
+import {dateText} from "../../lib/growth/dates.js";
+import {roundDepreciation} from "../../lib/growth/money.js";
+import {formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/text/format.js";
+import {mayAddPurchase} from "../bom-table.js";
+import {moneyDelta} from "../delta.js";
+import {type Child, deferred, el} from "../dom.js";
+import type {Background, LivePlan} from "../live-plan.js";
+import {number} from "../table.js";
+import {type CostView, costedBoms} from "./view.js";
+
+export function costFigures(view: CostView, budget?: Background<number | undefined>): HTMLElement {
+  const {live, forecast} = view;
+  const {currency} = live;
+  const {bom, before} = costedBoms(view);
+  const total = sumLines(bom.lines);
+  const totalBefore = sumLines(before.lines);
+  const isCurrent = forecast?.input === live.input;
+
+  const write = (amount: number) => formatAmount(amount, currency);
+  const amount = (key: CostKey, path: string | undefined) => [
+    path && total[key] ? number(total[key], path, write) : write(total[key]),
+    moneyDelta(total[key], totalBefore[key], currency)
+  ];
+
+  // No single plan explains an upfront payment that includes servers for growth.
+  const added = mayAddPurchase(live) ? forecast?.value?.addedPurchase : undefined;
+  const upfront = figure(
+    "Upfront (CapEx)",
+    amount("upfront", added ? undefined : "cost.upfront.plan"),
+    describeUpfront(live, added?.name)
+  );
+
+  return el(
+    "dl",
+    "key-figures",
+    mayAddPurchase(live) ? deferred(upfront, isCurrent) : upfront,
+    figure("Monthly (OpEx)", amount("monthly", "cost.eachMonth.plan"), describeMonthly(live)),
+    figure(
+      "Amortized monthly",
+      amount("amortized", "cost.month.plan"),
+      describeAmortized(live, total.amortized - total.monthly)
+    ),
+    deferred(tcoFigure(view), isCurrent),
+    deferred(budgetFigure(live, budget), budget?.input === live.input)
+  );
+}
+
+function figure(name: string, value: Child, ...notes: Child[]): HTMLElement {
+  const details = notes.map((note) => note && el("small", "", note));
+  return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), details));
+}
+
+function describeUpfront({plan: {cost, bought, scenario}}: LivePlan, addedPurchase: string | undefined): string {
+  const servers = bought?.orders.find(({id}) => id === "host")?.count.plan;
+  const oneTime = cost ? paidOnce(cost) : 0;
+  const isCloud = scenario.priceBook !== "onprem";
+  const parts = [
+    servers ? formatCount(servers, "new servers") : "",
+    addedPurchase?.toLowerCase() ?? "",
+    isCloud && cost && cost.upfront.plan > oneTime ? "prepaid commitments" : "",
+    oneTime ? "one-time costs" : ""
+  ];
+  return upperFirst(formatList(parts.filter(Boolean))) || (isCloud ? "No prepayment" : "Runs on existing hosts");
+}
+
+function describeMonthly({plan: {cost, scenario}}: LivePlan): string {
+  const discount = scenario.discountPercent ? ` after a ${formatNumber(scenario.discountPercent)}% discount` : "";
+  const charges = scenario.priceBook === "onprem" ? "Power, rack space and support" : `Cloud charges${discount}`;
+  const hasOwnCosts = cost?.lines.some(({kind, month}) => kind === "own" && month.plan > 0);
+  return hasOwnCosts ? `${charges}, plus costs that you entered` : charges;
+}
+
+function describeAmortized({plan: {scenario}, catalog: {prices}, currency}: LivePlan, spread: number): string {
+  if (!spread || !prices) return "Same as monthly, because nothing is prepaid";
+  const what = scenario.priceBook === "onprem" ? "hardware" : "prepayments";
+  const term = formatCount(prepaidMonths(scenario, prices), "months");
+  return `Monthly plus ${formatAmount(spread, currency)} for ${what}, spread over ${term}`;
+}
+
+function tcoFigure({live, baseline, forecast, baselineForecast}: CostView): HTMLElement {
+  const {currency} = live;
+  const money = forecast?.value?.money;
+  if (!money) return figure("TCO", "…");
+
+  const hasBaseline = baselineForecast?.input === baseline.input && baseline.input !== live.input;
+  const before = hasBaseline && baselineForecast.value?.money;
+  const change = before && moneyDelta(money.tco * currency.rate, before.tco * currency.rate, currency);
+  const value = el("a", {href: "#payments"}, formatMoney(money.tco, currency));
+
+  const until = dateText(money.until);
+  const growth = money.toClusters && `Assumes ${formatCount(money.toClusters, "clusters")} by ${until}`;
+  const depreciation = roundDepreciation(money);
+  return figure(
+    tcoLabel(money.months),
+    [value, change],
+    growth || `Until ${until}, without growth`,
+    depreciation > 0 && `Includes ${formatMoney(depreciation, currency)} depreciation`
+  );
+}
+
+function budgetFigure({currency}: LivePlan, budget: Background<number | undefined> | undefined): HTMLElement {
+  const usd = budget?.value;
+  const value = usd === undefined ? "…" : el("a", {href: "#uncertainty"}, formatMoney(usd, currency));
+  return figure("P90 budget", value, "The TCO stays below this in 90% of simulations");
+}

@@ -1,0 +1,125 @@
+/** Compares the TCO of the same management plane on-premises and in each cloud. */
+
+import * as Plot from "@observablehq/plot";
+import {sort} from "d3-array";
+import {commitmentWords, priceBookNames} from "../../lib/catalog/price-books.js";
+import {tcoLabel} from "../../lib/cost/cost.js";
+import {roundAnnualCosts, tcoParts} from "../../lib/growth/annual-cost.js";
+import {type Currency, convertAmounts, formatFractionalAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/text/format.js";
+import {metricsCompared} from "../../lib/whatif/alternatives.js";
+import {chart} from "../chart.js";
+import {el} from "../dom.js";
+import type {Background, LivePlan} from "../live-plan.js";
+import {changeButton} from "../scenario.js";
+import {type AmountRow, amountOrDash, amountTable} from "./amount-table.js";
+import type {ProviderOption} from "./forecasts.js";
+import {partColors, partLabel} from "./tco-parts.js";
+
+export function providerComparison(result: Background<readonly ProviderOption[]>): HTMLElement {
+  const {plan, currency, value} = result;
+  const own = value.find(({book}) => book === plan.scenario.priceBook);
+  if (!own) return el("div", "");
+
+  // A provider with missing prices only looks cheap, so it comes last.
+  const options = sort(
+    value,
+    ({unpriced}) => Number(unpriced > 0),
+    ({money}) => money.tco
+  );
+  const label = tcoLabel(own.money.months);
+  const rows = options.map((option): AmountRow => {
+    const {money, perThread} = option;
+    const amounts = [money.atStart, money.eachMonth, money.amortizedMonthly, money.tco];
+    return {
+      label: [providerName(option), el("small", "", describeTerms(option, own))],
+      cells: [
+        ...amounts.map((usd) => amountOrDash(usd * currency.rate, currency)),
+        formatFractionalAmount(perThread * currency.rate, currency)
+      ],
+      kind: option === own ? "selected" : undefined
+    };
+  });
+  const headings = ["Provider", "Upfront", "Monthly", "Amortized monthly", label, "Amortized per CPU thread"];
+
+  const {discountPercent} = plan.scenario;
+  return el(
+    "div",
+    "",
+    el("div", "pair", tcoChart(label, options, currency), amountTable("Cost by provider", headings, rows)),
+    el(
+      "p",
+      "footnote",
+      "Each row prices the same fleet and growth. The on-premises TCO includes hardware. ",
+      discountPercent > 0 && `Your ${formatNumber(discountPercent)}% discount applies to every cloud.`
+    ),
+    managedServiceNotes(result)
+  );
+}
+
+const providerName = ({book}: ProviderOption): string => upperFirst(priceBookNames[book]);
+
+function describeTerms(option: ProviderOption, own: ProviderOption): string {
+  const {book, commitment, unpriced, money} = option;
+  const hosts = money.depreciation > 0 ? "existing hosts" : "new servers";
+  const terms = [
+    option === own && "this plan",
+    book === "onprem" ? hosts : commitmentWords[commitment],
+    money.months !== own.money.months && tcoLabel(money.months),
+    unpriced > 0 && `${formatCount(unpriced, "items")} not priced`
+  ];
+  return upperFirst(terms.filter(Boolean).join(", "));
+}
+
+function tcoChart(label: string, options: readonly ProviderOption[], currency: Currency): HTMLElement {
+  const segments = options.flatMap((option) => {
+    const costs = roundAnnualCosts(option, currency);
+    return tcoParts.map((part) => ({provider: providerName(option), part, amount: costs[part].total}));
+  });
+  const describeTco = ({money, unpriced}: ProviderOption) => formatMoney(money.tco, currency) + (unpriced ? "+" : "");
+
+  const plotOptions = (width: number): Plot.PlotOptions => ({
+    width,
+    height: 44 * options.length,
+    marginLeft: 90,
+    marginRight: 90,
+    x: {axis: null},
+    y: {label: null, tickSize: 0, domain: options.map(providerName), padding: 0.35},
+    color: {domain: tcoParts, range: tcoParts.map((part) => partColors[part])},
+    marks: [
+      Plot.barX(segments, {x: "amount", y: "provider", fill: "part", order: [...tcoParts]}),
+      Plot.text(options, {
+        x: ({money}) => money.tco * currency.rate,
+        y: providerName,
+        text: describeTco,
+        textAnchor: "start",
+        dx: 6,
+        fontWeight: 600
+      })
+    ]
+  });
+
+  const description = formatList(options.map((option) => `${providerName(option)} ${describeTco(option)}`));
+  const figure = chart(`${label} by provider`, plotOptions, `${description}.`);
+  const usedParts = tcoParts.filter((part) => segments.some((segment) => segment.part === part && segment.amount));
+  figure.append(el("p", "legend", usedParts.map(partLabel)));
+  return figure;
+}
+
+/** Offers the cloud's managed Prometheus, and warns about control plane fees that can rise. */
+function managedServiceNotes({plan, catalog, currency}: LivePlan): HTMLElement[] {
+  const {managedMetrics} = plan.scenario;
+  const comparison = metricsCompared(plan, catalog);
+  const place = managedMetrics ? "on the management cluster" : "in the managed service";
+  const switchMetrics = changeButton(
+    `Store metrics ${place}`,
+    {managedMetrics: !managedMetrics, centraliseMetrics: managedMetrics},
+    `Metrics are now stored ${place}.`
+  );
+
+  const fees = plan.notices.filter(({code}) => code.startsWith("control-plane-"));
+  return [
+    ...(comparison ? [el("p", "", `${convertAmounts(comparison, currency)}. `, switchMetrics)] : []),
+    ...fees.map(({message}) => el("p", "", convertAmounts(message, currency)))
+  ];
+}

@@ -1,0 +1,53 @@
+/** Shows which parameters move the cost most, with a form for their ranges. */
+
+import * as Plot from "@observablehq/plot";
+import type {OutcomeAnswer} from "../../lib/risk/sensitivity.js";
+import {formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatExact, toThreeDigits} from "../../lib/text/format.js";
+import {spreadBox} from "../amounts.js";
+import {chart, nameAxis, nameRows} from "../chart.js";
+import {el} from "../dom.js";
+import type {Background} from "../live-plan.js";
+import {change} from "../scenario.js";
+import {table} from "../table.js";
+
+const MAX_PARAMETERS = 8;
+
+export function sensitivityAnalysis({value, currency}: Background<OutcomeAnswer | undefined>): HTMLElement {
+  const bars = value?.bars.slice(0, MAX_PARAMETERS) ?? [];
+  if (!value || !bars.length) return el("p", "", "No uncertain parameter affects the cost.");
+
+  type Bar = (typeof bars)[number];
+  const describeCost = ({label, atFrom, atTo}: Bar) =>
+    `${label}: ${formatMoney(atFrom, currency)} to ${formatMoney(atTo, currency)}.`;
+  const describeRange = ({from, to, unit}: Bar) =>
+    `Parameter range: ${formatExact(toThreeDigits(from))} to ${formatExact(toThreeDigits(to))} ${unit}`;
+  const labels = bars.map(({label}) => label);
+
+  const plotOptions = (width: number): Plot.PlotOptions => ({
+    ...nameRows(width, labels, 30),
+    marginRight: 30,
+    x: {grid: true, label: null, ticks: width < 500 ? 2 : 4, tickFormat: (amount) => formatAmount(amount, currency)},
+    marks: [
+      nameAxis(width),
+      Plot.barX(bars, {
+        x1: ({atFrom}) => atFrom * currency.rate,
+        x2: ({atTo}) => atTo * currency.rate,
+        y: "label",
+        fill: "var(--accent)",
+        title: (bar) => `${describeCost(bar)}\n${describeRange(bar)}`
+      }),
+      Plot.ruleX([value.base * currency.rate])
+    ]
+  });
+  const title = "Amortized monthly cost as each parameter varies from low to high";
+
+  // Ranges are in the page's address and not in the scenario, so an empty change starts the simulations again.
+  const ranges = bars.map((bar) => ({Parameter: bar.label, Range: spreadBox(bar, () => change({})), Unit: bar.unit}));
+  return el(
+    "div",
+    "two",
+    el("div", "", chart(title, plotOptions, bars.map(describeCost).join(" "))),
+    el("div", "", table("Parameter ranges: enter low~likely~high or a single value. Prices are in USD.", ranges))
+  );
+}

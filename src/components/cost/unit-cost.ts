@@ -1,0 +1,65 @@
+/** The cost per workload cluster and per machine, and the marginal cost of the next clusters. */
+
+import {isSpread} from "../../lib/plan/headline.js";
+import {formatAmount, formatFractionalAmount} from "../../lib/text/currency.js";
+import {formatCount, formatNumber} from "../../lib/text/format.js";
+import type {MarginalCost} from "../../lib/whatif/marginal-cost.js";
+import {deferred, el} from "../dom.js";
+import type {Background, LivePlan} from "../live-plan.js";
+import {number} from "../table.js";
+import {type AmountRow, amountTable} from "./amount-table.js";
+
+export function unitCosts(live: LivePlan, marginal?: Background<MarginalCost | undefined>): HTMLElement {
+  const {plan, currency} = live;
+  const {cost, scenario} = plan;
+  if (!cost) return el("div", "");
+
+  const inCents = (usd: number) => formatFractionalAmount(usd * currency.rate, currency);
+  const average = (label: string, count: number, field: "perCluster" | "perMachine"): AmountRow => ({
+    label,
+    cells: [inCents(cost.eachMonth.plan / count), number(cost[field].plan, `cost.${field}.plan`, inCents)]
+  });
+  const rows = [
+    average("Average per workload cluster", scenario.clusters, "perCluster"),
+    average("Average per machine", scenario.machines, "perMachine")
+  ];
+
+  const next = marginal?.value;
+  const whenCurrent = (text: string) => deferred(el("span", "", text), marginal?.input === live.input);
+  if (next) {
+    const amounts = [next.monthly, next.amortized];
+    const signed = (usd: number) => (Math.round(usd) > 0 ? "+" : "") + formatAmount(usd * currency.rate, currency);
+    rows.push(
+      {
+        label: `Marginal cost of the next ${formatCount(next.clusters, "clusters")}`,
+        cells: amounts.map((usd) => whenCurrent(signed(usd)))
+      },
+      {label: "Marginal cost per cluster", cells: amounts.map((usd) => whenCurrent(inCents(usd / next.clusters)))}
+    );
+  }
+
+  const upfront = next && next.upfront >= 1 && formatAmount(next.upfront * currency.rate, currency);
+  const notes = [
+    next && describeMarginalCost(next),
+    upfront && `The larger plan costs ${upfront} more upfront.`,
+    !isSpread(cost) && "The two columns are equal, because nothing is prepaid."
+  ];
+  return el(
+    "div",
+    "",
+    amountTable("Cost per workload cluster", ["Management cost", "Monthly", "Amortized monthly"], rows),
+    el("p", "footnote", whenCurrent(notes.filter(Boolean).join(" ")))
+  );
+}
+
+function describeMarginalCost(next: MarginalCost): string {
+  const {clusters, amortized, addedManagementClusters, threshold, exceededLimit} = next;
+  const subject = `Adding ${formatCount(clusters, "clusters")}`;
+  if (exceededLimit) return `${subject} exceeds a limit: ${exceededLimit}.`;
+  if (threshold) {
+    const added = formatCount(addedManagementClusters, "more management clusters");
+    return `${subject} requires ${added}. The count first rises at ${formatNumber(threshold)} clusters.`;
+  }
+  if (amortized < 0) return `${subject} lowers the cost, because the larger plan fits a cheaper mix of hardware.`;
+  return `${subject} requires no additional ${amortized ? "management cluster" : "hardware"}.`;
+}

@@ -1,0 +1,87 @@
+/** The cost of each calendar year, with the cloud discount on its own line. */
+
+import {tcoLabel} from "../../lib/cost/cost.js";
+import {
+  type AnnualAmounts,
+  type AnnualCosts,
+  type CostForecast,
+  roundAnnualCosts,
+  subtractAnnualAmounts,
+  type TcoPart,
+  tcoParts
+} from "../../lib/growth/annual-cost.js";
+import {dateText} from "../../lib/growth/dates.js";
+import {type Currency, formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatNumber} from "../../lib/text/format.js";
+import {el} from "../dom.js";
+import type {Background} from "../live-plan.js";
+import {type AmountRow, amountOrDash, amountTable} from "./amount-table.js";
+import {exportButton} from "./export-button.js";
+import type {DiscountedForecast} from "./forecasts.js";
+import {partLabel, partNames} from "./tco-parts.js";
+
+interface Line extends AnnualAmounts {
+  readonly name: string;
+  readonly part?: TcoPart;
+  readonly kind?: AmountRow["kind"];
+}
+
+export function costByYear(result: Background<DiscountedForecast>): HTMLElement {
+  const {plan, currency, value} = result;
+  const {net, list} = value;
+  if (!net) return el("div", "");
+
+  const costs = roundAnnualCosts(net, currency);
+  const parts = tcoParts.flatMap((part): Line[] =>
+    costs[part].total ? [{...costs[part], name: partNames[part], part}] : []
+  );
+  const totals: Line[] = [{...costs.tco, name: "Total", kind: "total"}];
+  if (list) {
+    const listed = roundAnnualCosts(list, currency).tco;
+    const discount = `Cloud discount (${formatNumber(plan.scenario.discountPercent)}%), included in the total`;
+    totals.push(
+      {...listed, name: "Total at list prices", kind: "memo"},
+      {...subtractAnnualAmounts(costs.tco, listed), name: discount, kind: "memo"}
+    );
+  }
+
+  const headings = ["Annual totals", ...net.years.map(({name}) => name), tcoLabel(net.money.months)];
+  const toRow = ({name, part, kind, years, total}: Line): AmountRow => ({
+    label: part ? partLabel(part) : name,
+    cells: [...years, total].map((amount) => amountOrDash(amount, currency)),
+    kind
+  });
+  const fleet: AmountRow = {
+    label: "Workload clusters at the end of the period",
+    cells: [...net.years.map(({clusters}) => formatNumber(clusters)), ""],
+    kind: "memo"
+  };
+  const exported = [...parts, ...totals].map(({name, years, total}) => [name, ...years, total]);
+
+  return el(
+    "div",
+    "",
+    el(
+      "div",
+      "section-head",
+      el("h2", "", "Cost by year"),
+      el("span", "actions", exportButton(result, "cost by year", headings, exported))
+    ),
+    amountTable("Cost by year", headings, parts.map(toRow), [...totals.map(toRow), fleet]),
+    el("p", "footnote", describeForecast(net, costs, currency))
+  );
+}
+
+function describeForecast({money, residualValue}: CostForecast, costs: AnnualCosts, currency: Currency): string {
+  const until = dateText(money.until);
+  const bought = money.isOnHosts ? "server life" : "commitment terms";
+  const payments = formatAmount(costs.tco.total - costs.depreciation.total, currency);
+  const notes = [
+    money.lastMonth !== money.eachMonth &&
+      `The monthly payment reaches ${formatMoney(money.lastMonth, currency)} in ${until}.`,
+    money.depreciation > 0 && `Depreciation is a cost but not a payment. Total payments are ${payments}.`,
+    residualValue > 1 && `The TCO includes ${formatMoney(residualValue, currency)} for ${bought} beyond ${until}.`,
+    money.lacksNetwork && "Networking for the new servers is not included."
+  ];
+  return notes.filter(Boolean).join(" ");
+}

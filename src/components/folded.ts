@@ -1,0 +1,34 @@
+/** Lets a folded section wait with its work until the user opens it. */
+
+import type {ScenarioInput} from "../lib/scenario/fields.js";
+import {deferred, el} from "./dom.js";
+import {type Background, followInBackground} from "./live-plan.js";
+import {isCurrent} from "./scenario.js";
+
+/**
+ * Works like `followInBackground`, but only while the `details` element with this id is open. Without `compute`, it yields the
+ * settled plan.
+ */
+export function followWhileOpen<Value>(
+  id: string,
+  compute?: (input: ScenarioInput) => Promise<Value>
+): ReturnType<typeof followInBackground<Value | undefined>> {
+  return followInBackground(async (input) => {
+    await whenOpen(document.getElementById(id) as HTMLDetailsElement);
+    return isCurrent(input) ? compute?.(input) : undefined;
+  });
+}
+
+function whenOpen(details: HTMLDetailsElement): Promise<unknown> {
+  if (details.open) return Promise.resolve();
+  return new Promise((resolve) => details.addEventListener("toggle", resolve, {once: true}));
+}
+
+/** Renders a background result, dimmed while it is outdated, or a placeholder until there is one. */
+export function whenReady<Value>(
+  result: Background<Value> | undefined,
+  render: (result: Background<Value>) => HTMLElement
+): HTMLElement {
+  if (!result) return el("p", {class: "aside", "aria-busy": "true"}, "Calculating…");
+  return deferred(render(result), isCurrent(result.input));
+}

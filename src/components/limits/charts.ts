@@ -1,0 +1,125 @@
+/** The Limits page's charts: utilization today, over the forecast, and by fleet size. */
+
+import * as Plot from "@observablehq/plot";
+import {max, range, sort} from "d3-array";
+import {dateText, shortMonthText} from "../../lib/growth/dates.js";
+import type {LimitsForecast} from "../../lib/growth/limits-forecast.js";
+import {plan} from "../../lib/plan/plan.js";
+import {fields} from "../../lib/scenario/fields.js";
+import {tightFrom} from "../../lib/sizing/limits.js";
+import {atClusters} from "../../lib/sizing/management.js";
+import {formatNumber, formatPercent} from "../../lib/text/format.js";
+import {chart, colours} from "../chart.js";
+import {el} from "../dom.js";
+import {limitsChart, limitTitle} from "../limits.js";
+import type {Background, LivePlan} from "../live-plan.js";
+
+const MAX_BARS = 7;
+
+interface Point {
+  readonly x: Date | number;
+  readonly limit: string;
+  readonly utilization: number | undefined;
+}
+
+export function utilizationChart({plan: {limits, scenario}, catalog}: LivePlan): HTMLElement {
+  const threshold = tightFrom(scenario, catalog);
+  const title = "Utilization today, with uncertainty range (%)";
+  return limitsChart(title, limits.slice(0, MAX_BARS), threshold, scenario.headroomPercent ? "Usable" : "Near limit");
+}
+
+export function forecastChart(result: Background<LimitsForecast>): HTMLElement {
+  const {months, limits} = result.value;
+  const peakOf = (id: string) => max(months, ({utilization}) => utilization[id]) ?? 0;
+  const closest = sort(limits, ({id}) => -peakOf(id)).slice(0, colours.length);
+  const points = closest.flatMap(({id, label}) =>
+    months.map(({date, utilization}): Point => ({x: new Date(date), limit: label, utilization: utilization[id]}))
+  );
+  const additions = months.filter(
+    ({managementClusters}, index) => managementClusters > (months[index - 1]?.managementClusters ?? Infinity)
+  );
+
+  const end = dateText(months.at(-1)?.date ?? "");
+  const description = `In ${end}: ${closest.map(({label, last}) => `${label}, ${formatPercent(last)}`).join("; ")}.`;
+  return lineChart("Forecast utilization (%)", description, result, {
+    points,
+    x: {type: "utc", tickFormat: (date: Date) => shortMonthText(date.toISOString())},
+    markers: additions.map(({date}) => new Date(date)),
+    markerName: "Management clusters added"
+  });
+}
+
+const SWEEP_STEPS = 10;
+
+/** Plans fleets from one cluster to three times the current size. */
+export function fleetSizeChart(live: LivePlan): HTMLElement {
+  const {scenario, limits} = live.plan;
+  const closest = limits.slice(0, colours.length);
+  const largest = Math.min(fields.clusters.max, Math.max(1_000, 3 * scenario.clusters));
+  const steps = range(SWEEP_STEPS + 1).map((step) => Math.max(1, Math.round((largest * step) / SWEEP_STEPS)));
+
+  const points = sort(new Set([scenario.clusters, ...steps])).flatMap((clusters) => {
+    const planned = plan(atClusters(scenario, clusters), live.catalog).limits;
+    return closest.map((limit): Point => {
+      const utilization = planned.find(({id}) => id === limit.id)?.utilisation;
+      return {x: clusters, limit: limitTitle(limit), utilization};
+    });
+  });
+
+  const ends = points
+    .slice(-closest.length)
+    .map(({limit, utilization = 0}) => `${limit}, ${formatPercent(utilization)}`);
+  const description = `At ${formatNumber(largest)} clusters: ${ends.join("; ")}.`;
+  return lineChart("Utilization by number of workload clusters (%)", description, live, {
+    points,
+    x: {},
+    markers: [scenario.clusters],
+    markerName: "Current fleet"
+  });
+}
+
+interface Lines {
+  readonly points: readonly Point[];
+  readonly x: Plot.ScaleOptions;
+  /** Positions on the x axis that get a vertical rule. */
+  readonly markers: readonly Point["x"][];
+  readonly markerName: string;
+}
+
+function lineChart(title: string, description: string, {plan, catalog}: LivePlan, lines: Lines): HTMLElement {
+  const {points, x, markers, markerName} = lines;
+  const names = [...new Set(points.map(({limit}) => limit))];
+  const thresholds = [
+    {at: tightFrom(plan.scenario, catalog), name: plan.scenario.headroomPercent ? "Usable" : "Near limit"},
+    {at: 1, name: "Limit"}
+  ];
+
+  const plotOptions = (width: number): Plot.PlotOptions => ({
+    width,
+    height: 215,
+    marginRight: 60,
+    x: {label: null, ticks: width / 160, ...x},
+    y: {label: null, percent: true, grid: true, zero: true, ticks: 5},
+    color: {domain: names, range: colours},
+    marks: [
+      Plot.ruleX(markers, {stroke: "var(--edge)", strokeDasharray: "4 3"}),
+      Plot.ruleY(thresholds, {y: "at", stroke: "var(--warm)", strokeDasharray: "4 4"}),
+      Plot.text(thresholds, {
+        y: "at",
+        text: "name",
+        frameAnchor: "right",
+        textAnchor: "start",
+        dx: 4,
+        fill: "var(--warm)"
+      }),
+      Plot.lineY(points, {x: "x", y: "utilization", stroke: "limit", strokeWidth: 2})
+    ]
+  });
+
+  const keys = names.map((name, index) =>
+    el("span", "", el("i", {class: "line", style: `border-color: ${colours[index]}`}), name)
+  );
+  const figure = chart(title, plotOptions, description);
+  figure.append(el("p", "legend", keys, markers.length > 0 && el("span", "", el("i", "line dashed"), markerName)));
+  return figure;
+}

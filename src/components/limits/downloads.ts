@@ -1,0 +1,27 @@
+/** The Limits page's Download menu. These files have released columns, which are in USD. */
+
+import {limitColumns} from "../../lib/export/limits.js";
+import type {ScenarioInput} from "../../lib/scenario/fields.js";
+import {csvOf} from "../../lib/text/columns.js";
+import {growthRiskOf} from "../draws.js";
+import {download} from "../explain.js";
+import {downloads} from "../files.js";
+import {planAllMonths} from "./forecast.js";
+
+const loadExports = () => import("../../lib/export/growth.js");
+
+export function limitsDownloads(input: ScenarioInput): HTMLElement {
+  return downloads(
+    download("All limits (CSV)", "limits", "csv", ({limits}) => csvOf(limitColumns, limits)),
+    download("Monthly forecast (CSV)", "growth", "csv", async (plan, catalog, link) => {
+      const [{growthCsv}, {bands}] = await Promise.all([loadExports(), growthRiskOf(input)]);
+      return growthCsv(planAllMonths(plan, catalog), catalog, link, bands);
+    }),
+    download("Purchases (CSV)", "purchases", "csv", async (plan, catalog, link) =>
+      (await loadExports()).purchasesCsv(planAllMonths(plan, catalog), catalog, link)
+    ),
+    download("Payments (CSV)", "payments", "csv", async (plan, catalog, link) =>
+      (await loadExports()).paymentsCsv(planAllMonths(plan, catalog), catalog, link)
+    )
+  );
+}

@@ -1,0 +1,40 @@
+/** The Limits page's heading and lead. */
+
+import type {Catalog} from "../../lib/catalog/tables.js";
+import {quotaLines} from "../../lib/plan/open-quotas.js";
+import type {Plan} from "../../lib/plan/plan.js";
+import {type Limit, limitUsed, limitVerdict} from "../../lib/sizing/limits.js";
+import {formatCount, formatPercent, formatShort, lowerFirst} from "../../lib/text/format.js";
+import {toSentenceCase} from "../../lib/text/sentence-case.js";
+import {el} from "../dom.js";
+import {limitTitle} from "../limits.js";
+import type {LivePlan} from "../live-plan.js";
+
+/** Returns, for example, "Closest limit: VMs per Prism Central, 60%". */
+export function describeClosestLimit({plan, catalog}: LivePlan): string {
+  const {nearest} = limitVerdict(plan.limits, catalog);
+  if (!nearest) return "No limits apply";
+  const subject = nearest.status === "over" ? "Limit exceeded" : "Closest limit";
+  return `${subject}: ${lowerFirst(limitTitle(nearest))}, ${formatPercent(nearest.utilisation)}`;
+}
+
+export function limitsLead({plan, catalog}: LivePlan): HTMLElement {
+  const {nearest} = limitVerdict(plan.limits, catalog);
+  const flags = plan.notices.find(({code}) => code === "flags-needed")?.message;
+  const text = [nearest && `${toSentenceCase(limitUsed(nearest))}.`, nearest && describeHeadroom(nearest, plan), flags];
+  return el("span", "", text.filter(Boolean).join(" "), " ", quotaWarning(plan, catalog));
+}
+
+function describeHeadroom({usable, capacity, status}: Limit, {scenario}: Plan): string {
+  if (usable >= capacity || status === "over") return "";
+  const headroom = `With ${formatPercent(scenario.headroomPercent / 100)} headroom, ${formatShort(usable)} is usable`;
+  const isAutomatic =
+    scenario.managementClusters === "auto" && scenario.layout === "auto" && scenario.basis !== "guide";
+  return isAutomatic ? `${headroom} before the plan adds a management cluster.` : `${headroom}.`;
+}
+
+function quotaWarning(plan: Plan, catalog: Catalog): HTMLElement | undefined {
+  const count = quotaLines(plan, catalog).filter(({status}) => status === "over").length;
+  const text = `${formatCount(count, "provider quotas")} ${count === 1 ? "is" : "are"} too low.`;
+  return count ? el("a", {href: "#quotas", class: "warning"}, text) : undefined;
+}

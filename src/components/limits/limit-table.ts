@@ -1,0 +1,86 @@
+/** The table of all limits. Today's figures are live, and the two forecast columns come from a worker. */
+
+import {limitClassWords} from "../../lib/catalog/vocabulary.js";
+import {shortMonthText} from "../../lib/growth/dates.js";
+import type {LimitForecast, LimitsForecast} from "../../lib/growth/limits-forecast.js";
+import type {Limit} from "../../lib/sizing/limits.js";
+import {formatCount, formatPercent, formatShort, upperFirst} from "../../lib/text/format.js";
+import {type Child, deferred, el} from "../dom.js";
+import {limitTitle} from "../limits.js";
+import type {Background, LivePlan} from "../live-plan.js";
+import {number, table} from "../table.js";
+
+const FIRST_ROWS = 7;
+
+export function limitTable(live: LivePlan, forecast?: Background<LimitsForecast>): HTMLElement {
+  const {limits} = live.plan;
+  const rows = limits.map((limit) => ({
+    ...todayCells(limit),
+    ...(forecast && forecastCells(limit, forecast.value, forecast.input === live.input))
+  }));
+  const ids = limits.map(({id}) => id);
+  const element = table("Limits of the busiest management cluster", rows, {few: FIRST_ROWS, ids});
+  element.classList.add("limit-table");
+  return el("div", "", element, el("p", "footnote", describeColumns(live)));
+}
+
+function todayCells(limit: Limit): Record<string, HTMLElement | string> {
+  const {id, demand, usable, capacity, unit, utilisation, withoutFlags, needs} = limit;
+  const at = (field: string) => `limits.${id}.${field}`;
+  const source = `${upperFirst(limitClassWords[limit.class])}, ${limit.by.replace(/^policy limit$/, "your setting")}`;
+  const hasOtherDefault = withoutFlags && withoutFlags.utilisation !== utilisation;
+  return {
+    Resource: el("span", "", limitTitle(limit), el("small", "", source)),
+    Utilization: number(utilisation, at("utilisation"), formatPercent),
+    "With default flags": number(
+      hasOtherDefault ? withoutFlags.utilisation : undefined,
+      at("withoutFlags.utilisation"),
+      formatPercent
+    ),
+    Current: number(demand, at("demand"), formatShort),
+    Usable: number(usable, at("usable"), formatShort),
+    Limit: number(capacity, at("capacity"), formatShort),
+    Unit: unit,
+    "Management clusters required": number(needs, at("needs"))
+  };
+}
+
+function forecastCells({id}: Limit, forecast: LimitsForecast, isCurrent: boolean): Record<string, HTMLElement> {
+  const {months, limits, resources} = forecast;
+  const cell = (value: Child, note: Child) => deferred(el("span", "", value, el("small", "", note)), isCurrent);
+  const {clusters, runsOut} = resources.find((row) => row.id === id) ?? {};
+  const ahead = limits.find((limit) => limit.id === id);
+  return {
+    "Full at": cell(clusters ? formatCount(clusters, "clusters") : "–", runsOut ? shortMonthText(runsOut) : ""),
+    [`Utilization in ${shortMonthText(months.at(-1)?.date ?? "")}`]: cell(
+      ahead ? formatPercent(ahead.last) : "–",
+      ahead && describeOutlook(ahead)
+    )
+  };
+}
+
+const remedies: Readonly<Record<string, string>> = {
+  flags: "Tune controller flags",
+  clusters: "Add a management cluster"
+};
+
+function describeOutlook({nearFrom, overFrom, mend}: LimitForecast): string {
+  const remedy = remedies[mend] ?? "Change the fleet configuration";
+  if (overFrom) return `Over the limit from ${shortMonthText(overFrom)}. ${remedy}.`;
+  return nearFrom ? `Near the limit from ${shortMonthText(nearFrom)}` : "";
+}
+
+function describeColumns({plan: {limits, scenario}}: LivePlan): string {
+  const example = limits.find(({usable, capacity}) => usable < capacity);
+  const forecast =
+    "“Full at” is the fleet size at which today's management clusters reach the usable value. " +
+    "Forecast utilization includes the management clusters that the plan adds.";
+  if (!example) return forecast;
+
+  const {label, demand, usable, utilisation} = example;
+  return (
+    `Usable is the limit minus ${formatPercent(scenario.headroomPercent / 100)} headroom, where headroom applies. ` +
+    "This page measures utilization against the limit, and the Overview measures it against the usable value " +
+    `(${label}: ${formatPercent(utilisation)} and ${formatPercent(demand / usable)}). ${forecast}`
+  );
+}

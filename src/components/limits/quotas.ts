@@ -1,0 +1,56 @@
+/** The provider's account quotas, with a field for the real value of each, and its other limits. */
+
+import {sort} from "d3-array";
+import {quotaColumns} from "../../lib/export/limits.js";
+import {providerChecks} from "../../lib/operations/provider-checks.js";
+import {type QuotaLine, quotaLines} from "../../lib/plan/open-quotas.js";
+import {csvOf} from "../../lib/text/columns.js";
+import {amountBox} from "../amounts.js";
+import {button, el} from "../dom.js";
+import {download} from "../explain.js";
+import type {LivePlan} from "../live-plan.js";
+import {editField} from "../scenario.js";
+import {cellsOf, number, table} from "../table.js";
+
+export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
+  const {scenario} = plan;
+  const defaults = catalog.providerLimits.filter(({id}) => id.startsWith(`${scenario.provider}/`));
+  const indexOf = ({id}: QuotaLine) => defaults.findIndex((row) => row.id === id);
+  // The order of the data table keeps a row in place when the user enters its quota.
+  const quotas = sort(quotaLines(plan, catalog), indexOf);
+  if (!quotas.length) return el("p", "", "Headroom tracks no account quotas for this provider.");
+
+  const rows = quotas.map((quota) => {
+    const {id, label, region, demand, isEntered, status, toDo} = quota;
+    const {Required, Allowed} = cellsOf(quotaColumns, quota);
+    const {value, advice} = defaults[indexOf(quota)] ?? {};
+    const key = `${id}@${region}` in scenario.quota ? `${id}@${region}` : id;
+    const place = scenario.regions.length > 1 && region ? `, highest utilization in ${region}` : "";
+    const box = amountBox(scenario, "quota", key, `Your quota: ${label}`, {unit: "", placeholder: ""});
+    return {
+      Quota: el("span", "", label, el("small", "", id, place)),
+      Required,
+      Default: isEntered ? (value ?? "–") : Allowed,
+      "Your quota": demand === null ? "" : box,
+      Action: el("span", "", toDo, status !== "ok" && el("small", "", advice))
+    };
+  });
+
+  const file = download("Quotas (CSV)", "quotas", "csv", (shown) => csvOf(quotaColumns, quotaLines(shown, catalog)));
+  const countsVcpu = defaults.some(({against}) => against.startsWith("vcpu"));
+  const editSizes = countsVcpu && button("Enter your machine sizes", () => editField("machineSizes"));
+  return el("div", "", table("Provider quotas", rows, {few: 20}), el("p", "row", file, editSizes));
+}
+
+export function otherProviderLimits(
+  {plan, catalog}: LivePlan,
+  operations: Parameters<typeof providerChecks>[1]
+): HTMLElement {
+  const rows = providerChecks(plan, operations, catalog).map(({limit, capacity, demand, advice}) => ({
+    Limit: limit,
+    Allowed: capacity,
+    "This plan": number(demand?.value, demand?.path ?? ""),
+    Recommendation: advice
+  }));
+  return table("Other provider limits", rows);
+}

@@ -1,0 +1,67 @@
+/** The forecast as tables: what to order when, the fleet month by month, and capacity without expansion. */
+
+import {shortMonthText} from "../../lib/growth/dates.js";
+import type {ForecastMonth, LimitsForecast} from "../../lib/growth/limits-forecast.js";
+import {isDueNow} from "../../lib/growth/purchases.js";
+import {convertAmounts, formatMoney} from "../../lib/text/currency.js";
+import {toSentenceCase} from "../../lib/text/sentence-case.js";
+import {button, el, segmentedControl} from "../dom.js";
+import type {Background} from "../live-plan.js";
+import {roomTable} from "../room.js";
+import {editField} from "../scenario.js";
+import {number, table} from "../table.js";
+import {today} from "../today.js";
+
+export function orderSchedule({value: {orders, months}, currency}: Background<LimitsForecast>): HTMLElement {
+  if (!orders.length) return el("p", "", "Nothing needs to be ordered within the planning horizon.");
+
+  const rows = orders.map(({date, neededBy, what, why}) => ({
+    "Order by": isDueNow(date, today()) ? "Now" : shortMonthText(date),
+    "Needed by": shortMonthText(neededBy),
+    Clusters: months.find((month) => month.date >= neededBy)?.clusters,
+    Order: convertAmounts(what, currency),
+    Reason: el("small", "", convertAmounts(toSentenceCase(why), currency))
+  }));
+  return table("Order schedule", rows, {few: 6, hideCaption: true});
+}
+
+const intervalNames = {12: "Yearly", 6: "Every 6 months", 1: "Monthly"} as const;
+type Interval = `${keyof typeof intervalNames}`;
+
+/** The choice outlives the table, which is rebuilt on every change. */
+let interval: Interval = "6";
+
+export function monthByMonth({value: {months, growth}, currency}: Background<LimitsForecast>): HTMLElement {
+  const toRow = ({month, date, clusters, machines, managementClusters, vcpu, memoryGiB, monthly}: ForecastMonth) => ({
+    Month: shortMonthText(date),
+    Clusters: clusters,
+    Machines: machines,
+    "Management clusters": number(managementClusters, `growth.${month}.management.clusters`),
+    vCPU: number(vcpu, `growth.${month}.bought.totals.vcpu.plan`),
+    "RAM (GiB)": number(memoryGiB, `growth.${month}.bought.totals.memoryGiB.plan`),
+    "Monthly (OpEx)": monthly === undefined ? "" : formatMoney(monthly, currency)
+  });
+
+  const root = el("div", "");
+  const select = (next: Interval) => {
+    interval = next;
+    render();
+  };
+  const render = () => {
+    const shown = months.filter(({month}) => month % Number(interval) === 0 || month === months.length - 1);
+    const controls = [
+      segmentedControl<Interval>("Forecast interval", intervalNames, interval, select),
+      button("Edit growth and lead times", () => editField("mode"))
+    ];
+    root.replaceChildren(
+      el("div", "section-head", el("h2", "", "Forecast by month"), el("span", "actions", controls)),
+      table(`${growth} Each row shows the hardware required in that month.`, shown.map(toRow), {few: shown.length})
+    );
+  };
+  render();
+  return root;
+}
+
+export function capacityWithoutExpansion({value: {resources, months}}: Background<LimitsForecast>): HTMLElement {
+  return roomTable(resources, months.at(-1)?.date);
+}

@@ -1,0 +1,36 @@
+/** Sizes the selected workload cluster, and makes its figures explain themselves. */
+
+import type {ScenarioInput} from "../../lib/scenario/fields.js";
+import {sentences} from "../../lib/text/format.js";
+import type {WorkloadTables} from "../../lib/workload/figures.js";
+import {applyProfile, findProfile} from "../../lib/workload/profiles.js";
+import {
+  beyondMeasured,
+  explainWorkload,
+  type Workload,
+  workload,
+  workloadHeadline
+} from "../../lib/workload/workload.js";
+import {show} from "../explain.js";
+import type {LivePlan} from "../live-plan.js";
+import type {WorkloadSelection} from "./form.js";
+
+export interface WorkloadAnalysis extends Workload {
+  readonly input: ScenarioInput;
+  readonly heading: string;
+  readonly lead: string;
+}
+
+export function analyzeWorkload(
+  {input, plan, catalog}: LivePlan,
+  selection: WorkloadSelection,
+  reference: WorkloadTables["reference"]
+): WorkloadAnalysis {
+  const tables = {catalog, reference};
+  const settings = applyProfile(selection.settings, findProfile(plan.scenario.classes, selection.profile));
+  show(plan, catalog, "", (shown, _, path) => explainWorkload(shown, settings, tables, path));
+
+  const cluster = workload(plan, settings, tables);
+  const [heading = "", ...rest] = sentences(workloadHeadline(cluster, beyondMeasured(cluster, tables), catalog));
+  return {...cluster, input, heading: heading.replace(/\.$/, ""), lead: rest.join(" ")};
+}

@@ -1,0 +1,85 @@
+/** The settings of one workload cluster. The page's address keeps them beside the scenario. */
+
+import {type Field, fieldId, fieldName, specialValueOf} from "../../lib/scenario/field-kinds.js";
+import {expectation, parseField} from "../../lib/scenario/parse.js";
+import {
+  formatWorkload,
+  parseWorkload,
+  type WorkloadInput,
+  type WorkloadKey,
+  workloadFields,
+  workloadKeys
+} from "../../lib/workload/fields.js";
+import {el} from "../dom.js";
+import {setParameter, setParameters} from "../kept.js";
+
+const PROFILE_PARAMETER = "k.profile";
+
+export interface WorkloadSelection {
+  readonly settings: WorkloadInput;
+  /** The name of the selected cluster profile, or "" if the user has not chosen one. */
+  readonly profile: string;
+}
+
+export interface WorkloadForm extends HTMLElement {
+  value: WorkloadSelection;
+  /** Selects a profile, and clears the node count that would override it. */
+  selectProfile(name: string): void;
+}
+
+/** Creates the form, as an input for `view`. */
+export function workloadForm(): WorkloadForm {
+  const {input, problems} = parseWorkload(location.search);
+  const fieldFor = (key: WorkloadKey) => workloadField(key, input[key], (value) => update({[key]: value}));
+  const isBasic = (key: WorkloadKey) => workloadFields[key].group === "cluster";
+
+  const advanced = el("div", "fields", workloadKeys.filter((key) => !isBasic(key)).map(fieldFor));
+  const element = el(
+    "div",
+    "",
+    el("div", "fields", workloadKeys.filter(isBasic).map(fieldFor)),
+    el("details", "", el("summary", "", "Advanced settings"), advanced),
+    problems.map((problem) => el("p", {role: "alert"}, `${problem}.`))
+  );
+  const profile = new URLSearchParams(location.search).get(PROFILE_PARAMETER) ?? "";
+  const form: WorkloadForm = Object.assign(element, {value: {settings: input, profile}, selectProfile});
+
+  function update(changes: Readonly<Record<string, unknown>>): void {
+    const entries = Object.entries({...form.value.settings, ...changes}).filter(([, value]) => value !== undefined);
+    form.value = {...form.value, settings: Object.fromEntries(entries)};
+    setParameters("w.", formatWorkload(form.value.settings));
+    form.dispatchEvent(new Event("input", {bubbles: true}));
+  }
+
+  function selectProfile(name: string): void {
+    form.value = {...form.value, profile: name};
+    setParameter(PROFILE_PARAMETER, name);
+
+    const nodes = document.getElementById(fieldId(workloadFields.nodes)) as HTMLInputElement;
+    nodes.value = "";
+    nodes.dispatchEvent(new Event("change"));
+  }
+
+  return form;
+}
+
+/** @param onChange receives a valid value, or `undefined` if the field was cleared */
+function workloadField(key: WorkloadKey, initial: unknown, onChange: (value: unknown) => void): HTMLElement {
+  const field: Field = workloadFields[key];
+  const isSwitch = field.type === "switch";
+  const message = el("small", {class: "message", role: "alert"});
+  const control = el("input", {id: fieldId(field), type: isSwitch ? "checkbox" : "text", title: field.help});
+  if (isSwitch) control.checked = Boolean(initial);
+  else control.value = String(initial ?? "");
+  if (field.type === "number") control.placeholder = specialValueOf(field) ?? String(field.default);
+
+  control.addEventListener("input", (event) => event.stopPropagation());
+  control.addEventListener("change", () => {
+    const text = isSwitch ? String(control.checked) : control.value;
+    const parsed = text.trim() === "" ? {value: undefined} : parseField(field, text, "box");
+    message.textContent = "problem" in parsed ? `${field.label} ${parsed.problem || expectation(field)}.` : "";
+    control.ariaInvalid = String("problem" in parsed);
+    if ("value" in parsed) onChange(parsed.value);
+  });
+  return el("div", "field", el("label", {for: control.id}, fieldName(field)), control, message);
+}

@@ -1,0 +1,32 @@
+/** Lets the user choose which cluster profile the page describes. */
+
+import type {Scenario} from "../../lib/scenario/fields.js";
+import {formatCount} from "../../lib/text/format.js";
+import {countNodes, FLEET_AVERAGE, findProfile, hasOwnNodeCount} from "../../lib/workload/profiles.js";
+import {el, segmentedControl} from "../dom.js";
+import type {WorkloadSelection} from "./form.js";
+
+export function profilePicker(
+  {classes: profiles}: Scenario,
+  {settings, profile}: WorkloadSelection,
+  onSelect: (name: string) => void
+): HTMLElement {
+  if (!profiles.length)
+    return el(
+      "p",
+      "",
+      "The defaults describe the average workload cluster in your fleet. Change them to check a specific cluster."
+    );
+
+  const options = Object.fromEntries([
+    ...profiles.map((each) => [each.name, `${each.name} (${formatCount(countNodes(each), "nodes")})`]),
+    [FLEET_AVERAGE, "Fleet average"]
+  ]);
+  const selected = hasOwnNodeCount(settings) ? undefined : (findProfile(profiles, profile)?.name ?? FLEET_AVERAGE);
+  return el(
+    "p",
+    "row profile-picker",
+    "Cluster profile",
+    segmentedControl("Cluster profile", options, selected, onSelect)
+  );
+}

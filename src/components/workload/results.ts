@@ -1,0 +1,76 @@
+/** The chart and tables of the Workload cluster page. */
+
+import {formatPercent} from "../../lib/text/format.js";
+import type {WorkloadTables} from "../../lib/workload/figures.js";
+import {deferred} from "../dom.js";
+import {limitsChart} from "../limits.js";
+import {isCurrent} from "../scenario.js";
+import {number, table} from "../table.js";
+import type {WorkloadAnalysis} from "./analysis.js";
+
+const FIRST_LIMITS = 8;
+
+export function workloadChart({limits}: WorkloadAnalysis): HTMLElement {
+  const bars = limits.slice(0, FIRST_LIMITS).map(({label, status, used}) => ({
+    label,
+    of: "",
+    status,
+    utilisation: used.likely,
+    low: used.low,
+    high: used.high
+  }));
+  return limitsChart("Utilization, with uncertainty range (%)", bars);
+}
+
+export function workloadLimitTable({limits}: WorkloadAnalysis): HTMLElement {
+  const rows = limits.map(({id, label, unit, used, demand, capacity}) => ({
+    Resource: label,
+    Utilization: number(used.likely, `workload.limits.${id}.used.likely`, formatPercent),
+    Current: number(demand.likely, `workload.limits.${id}.demand.likely`),
+    Limit: number(capacity, `workload.limits.${id}.capacity`),
+    Unit: unit
+  }));
+  return table("Limits by utilization", rows, {few: FIRST_LIMITS});
+}
+
+/** The names of the categories, by the first part of a figure's id. */
+const categories = {
+  controlPlane: "API servers and etcd",
+  scheduler: "Scheduler",
+  nodes: "Node autoscaling",
+  addresses: "IP addresses",
+  dns: "DNS",
+  policies: "Network policies",
+  volumes: "Volumes",
+  hpa: "Horizontal Pod Autoscaler",
+  metrics: "Prometheus",
+  tracing: "Tracing",
+  savings: "Bin packing and spot instances",
+  federation: "Federation"
+} as const;
+
+/** This table is too long to rebuild on every frame, so the page passes a debounced analysis. */
+export function requirementTable({figures, input}: WorkloadAnalysis): HTMLElement {
+  const rows = Object.entries(categories).flatMap(([prefix, category]) =>
+    Object.entries(figures)
+      .filter(([id]) => id.startsWith(`${prefix}.`))
+      .map(([id, {label, unit, low, likely, high}]) => ({
+        Metric: label,
+        Category: category,
+        Low: low === high ? undefined : number(low, `workload.${id}.low`),
+        Likely: number(likely, `workload.${id}.likely`),
+        High: low === high ? undefined : number(high, `workload.${id}.high`),
+        Unit: unit
+      }))
+  );
+  return deferred(table("Estimated load and requirements", rows, {few: 14, hideCaption: true}), isCurrent(input));
+}
+
+export function recommendationTable({catalog, reference}: WorkloadTables): HTMLElement {
+  const rows = reference.workloadPractices.map(({item, meaning, source}) => ({
+    Recommendation: item,
+    Details: meaning,
+    Source: catalog.sources.find(({id}) => id === source)?.title
+  }));
+  return table("Recommendations", rows, {hideCaption: true});
+}

@@ -1,0 +1,23 @@
+/** Estimates the managed control plane fees of the workload clusters, which no plan includes. */
+
+import type {PriceBook} from "../catalog/price-books.js";
+import {HOURS_PER_MONTH} from "../model/sums.js";
+import {inNumbers, numberOf} from "../model/value.js";
+import type {Scenario} from "../scenario/fields.js";
+import {managedClusters} from "../sizing/management.js";
+import {priceRegionOf, pricesOf} from "./pricing.js";
+
+export interface WorkloadFees {
+  readonly clusters: number;
+  /** USD per month at the list price of the standard tier. */
+  readonly monthly: number;
+}
+
+/** Returns `undefined` if no cluster has a managed control plane, or if the price book is not that of the fleet's provider. */
+export function estimateWorkloadFees(scenario: Scenario, book: PriceBook): WorkloadFees | undefined {
+  if (scenario.provider !== book.id) return undefined;
+
+  const clusters = inNumbers(() => numberOf(managedClusters(scenario)));
+  const [fee] = pricesOf(book, priceRegionOf("", {book, scenario}) ?? "", "control-plane/standard");
+  return clusters && fee ? {clusters, monthly: clusters * fee.usd * HOURS_PER_MONTH} : undefined;
+}

@@ -1,0 +1,108 @@
+/** Splits the TCO of a forecast into calendar years. */
+
+import {groups, sum} from "d3-array";
+import type {AddedPurchase} from "../bom/bom.js";
+import {inWholeUsd} from "../cost/cost.js";
+import {MONTHS_PER_YEAR} from "../model/sums.js";
+import type {Currency} from "../text/currency.js";
+import {monthlyDepreciation} from "./depreciation.js";
+import type {GrowthAhead} from "./growth.js";
+import type {GrowthMonth} from "./inventory.js";
+import {findAddedPurchase, type Money, roundDepreciation} from "./money.js";
+import {describePaymentPeriod} from "./purchases.js";
+
+/** The parts of the TCO. `later` is for servers and commitments that are paid for after the start. */
+export const tcoParts = ["upfront", "later", "recurring", "depreciation"] as const;
+export type TcoPart = (typeof tcoParts)[number];
+
+export interface CostYear extends Readonly<Record<TcoPart, number>> {
+  /** "2027", or "Apr–Dec 2027" for part of a year. */
+  readonly name: string;
+  /** The number of workload clusters in the last month of the period. */
+  readonly clusters: number;
+}
+
+/** All amounts are in USD. */
+export interface CostForecast {
+  readonly money: Money;
+  readonly years: readonly CostYear[];
+  readonly addedPurchase: AddedPurchase | undefined;
+  /** The part of the TCO that pays for server life or commitment terms beyond the planning horizon. */
+  readonly residualValue: number;
+}
+
+/** Returns the cost of each calendar year, or `undefined` without prices. The first year includes the upfront payment. */
+export function forecastCost({months, payments, money, catalog}: GrowthAhead): CostForecast | undefined {
+  if (!money) return undefined;
+
+  const paidMonths = new Map(groups(months.slice(0, -1), ({fleet}) => yearOf(fleet.date)));
+  const years = payments.slice(1).map((payment, index): CostYear => {
+    const inYear = paidMonths.get(yearOf(payment.from)) ?? [];
+    return {
+      name: payment.months === MONTHS_PER_YEAR ? yearOf(payment.from) : describePaymentPeriod(payment),
+      clusters: inYear.at(-1)?.fleet.clusters ?? 0,
+      upfront: index === 0 ? money.atStart : 0,
+      later: payment.bought + payment.renewed,
+      recurring: payment.byMonth,
+      depreciation: sum(inYear, ({plan}) => monthlyDepreciation(plan, catalog))
+    };
+  });
+
+  const consumed = (months.at(-1)?.spent?.plan ?? 0) + money.ownAtStart;
+  return {
+    money,
+    years,
+    addedPurchase: findAddedPurchase((months[0] as GrowthMonth).plan, money),
+    residualValue: Math.max(0, Math.round(money.tco - consumed))
+  };
+}
+
+const yearOf = (date: string): string => date.slice(0, 4);
+
+/** Whole amounts in the display currency. */
+export interface AnnualAmounts {
+  readonly years: readonly number[];
+  readonly total: number;
+}
+
+export type AnnualCosts = Readonly<Record<TcoPart | "tco", AnnualAmounts>>;
+
+/**
+ * Converts the years to whole amounts in a currency. The years add up to each total, and the parts add up to the TCO. Recurring
+ * payments absorb the rounding, so that the other totals equal the key figures.
+ */
+export function roundAnnualCosts({money, years}: CostForecast, {rate}: Currency): AnnualCosts {
+  const spread = (part: TcoPart, total: number): AnnualAmounts => {
+    const amounts = years.map((year) => year[part] * rate);
+    return {years: roundToTotal(amounts, total), total};
+  };
+
+  const tco = Math.round(money.tco * rate);
+  const upfront = spread("upfront", Math.round(money.atStart * rate));
+  const later = spread("later", Math.round(money.later * rate));
+  const depreciation = spread("depreciation", Math.round(roundDepreciation(money) * rate));
+  const recurring = spread("recurring", tco - upfront.total - later.total - depreciation.total);
+
+  const parts = [upfront, later, recurring, depreciation];
+  const totals = years.map((_, index) => sum(parts, (part) => part.years[index]));
+  return {upfront, later, recurring, depreciation, tco: {years: totals, total: tco}};
+}
+
+/** Rounds amounts so that they add up to a total. A year without a cost stays at zero, unless no year has one. */
+function roundToTotal(amounts: readonly number[], total: number): number[] {
+  const indexes = [...amounts.keys()];
+  const used = amounts.some(Boolean) ? indexes.filter((index) => amounts[index]) : indexes;
+  const rounded = inWholeUsd(
+    used.map((index) => amounts[index] ?? 0),
+    total
+  );
+  return indexes.map((index) => rounded[used.indexOf(index)] || 0);
+}
+
+/** Returns the difference between two costs over the same years, such as net prices minus list prices. */
+export function subtractAnnualAmounts(amounts: AnnualAmounts, other: AnnualAmounts): AnnualAmounts {
+  return {
+    years: amounts.years.map((amount, index) => amount - (other.years[index] ?? 0)),
+    total: amounts.total - other.total
+  };
+}

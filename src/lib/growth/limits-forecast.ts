@@ -1,0 +1,77 @@
+/** Summarizes a forecast for the Limits page. The result holds only data, because it comes from a worker. */
+
+import {hardwareOf} from "../plan/plan.js";
+import type {GrowthAhead} from "./growth.js";
+import {fleetSentence} from "./headline.js";
+import type {LimitAhead} from "./limits.js";
+import {type Action, actionsOf} from "./outlook.js";
+import {type RoomRow, roomAhead} from "./room.js";
+
+export interface ForecastMonth {
+  /** The number of months since the start. */
+  readonly month: number;
+  readonly date: string;
+  readonly clusters: number;
+  readonly machines: number;
+  readonly managementClusters: number;
+  readonly vcpu: number;
+  readonly memoryGiB: number;
+  /** The recurring payment in USD; `undefined` without prices. */
+  readonly monthly: number | undefined;
+  /** The utilization of each limit as a ratio, by its id. */
+  readonly utilization: Readonly<Record<string, number>>;
+}
+
+export interface LimitForecast extends Pick<LimitAhead, "id" | "label" | "last" | "mend"> {
+  /** The first month in which the limit is near, and the first in which it is exceeded; `undefined` if there is none. */
+  readonly nearFrom: string | undefined;
+  readonly overFrom: string | undefined;
+}
+
+export interface LimitsForecast {
+  /** How the fleet grows, in one sentence. */
+  readonly growth: string;
+  readonly months: readonly ForecastMonth[];
+  /** These include the management clusters that the plan adds. */
+  readonly limits: readonly LimitForecast[];
+  /** These assume that nothing is added after the first order. */
+  readonly resources: readonly RoomRow[];
+  readonly orders: readonly Action[];
+}
+
+const orderKinds: readonly Action["kind"][] = ["order", "reserve", "management-clusters"];
+
+export function forecastLimits(ahead: GrowthAhead): LimitsForecast {
+  const months = ahead.months.map(({fleet, plan, paid}): ForecastMonth => {
+    const {vcpu, memoryGiB} = hardwareOf(plan);
+    return {
+      month: fleet.month,
+      date: fleet.date,
+      clusters: fleet.clusters,
+      machines: fleet.machines,
+      managementClusters: plan.management.clusters,
+      vcpu: vcpu.plan,
+      memoryGiB: memoryGiB.plan,
+      monthly: paid?.byMonth,
+      utilization: Object.fromEntries(plan.limits.map(({id, utilisation}) => [id, utilisation]))
+    };
+  });
+  const limits = ahead.limits.map(
+    ({id, label, last, mend, tight, over}): LimitForecast => ({
+      id,
+      label,
+      last,
+      mend,
+      nearFrom: tight?.date,
+      overFrom: over?.date
+    })
+  );
+
+  return {
+    growth: fleetSentence(ahead.growth, ahead.catalog),
+    months,
+    limits,
+    resources: roomAhead(ahead).rows,
+    orders: actionsOf(ahead, ahead.catalog).filter(({kind}) => orderKinds.includes(kind))
+  };
+}

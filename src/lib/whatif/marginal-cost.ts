@@ -1,0 +1,52 @@
+/** Computes what the next workload clusters add to the cost of the management plane. */
+
+import type {Catalog} from "../catalog/tables.js";
+import {type Plan, plan} from "../plan/plan.js";
+import {fields, type ScenarioInput} from "../scenario/fields.js";
+import {atClusters} from "../sizing/management.js";
+
+const NEXT_CLUSTERS = 100;
+
+/** Amounts are the increase in USD for all added clusters together. */
+export interface MarginalCost {
+  readonly clusters: number;
+  readonly upfront: number;
+  readonly monthly: number;
+  readonly amortized: number;
+  readonly addedManagementClusters: number;
+  /** The smallest fleet that needs another management cluster; `undefined` if none is added. */
+  readonly threshold: number | undefined;
+  /** The label of a limit that only the larger fleet exceeds. */
+  readonly exceededLimit: string | undefined;
+}
+
+/** Returns the cost of the next 100 clusters of the same size, or `undefined` without prices or at the largest fleet size. */
+export function computeMarginalCost(input: ScenarioInput, catalog: Catalog): MarginalCost | undefined {
+  const current = plan(input, catalog);
+  const planAt = (clusters: number): Plan => plan(atClusters(current.scenario, clusters), catalog);
+
+  const from = current.scenario.clusters;
+  const to = Math.min(fields.clusters.max, from + NEXT_CLUSTERS);
+  const next = planAt(to);
+  if (to === from || !current.cost || !next.cost) return undefined;
+
+  const added = Math.max(0, next.management.clusters - current.management.clusters);
+  const needsMore = (clusters: number) => planAt(clusters).management.clusters > current.management.clusters;
+  const exceeded = ({limits}: Plan) => limits.filter(({status}) => status === "over").map(({label}) => label);
+  return {
+    clusters: to - from,
+    upfront: next.cost.upfront.plan - current.cost.upfront.plan,
+    monthly: next.cost.eachMonth.plan - current.cost.eachMonth.plan,
+    amortized: next.cost.month.plan - current.cost.month.plan,
+    addedManagementClusters: added,
+    threshold: added ? findFirst(needsMore, from, to) : undefined,
+    exceededLimit: exceeded(next).find((label) => !exceeded(current).includes(label))
+  };
+}
+
+/** Bisects for the first whole number that passes a test, given that `from` fails it and `to` passes it. */
+function findFirst(passes: (value: number) => boolean, from: number, to: number): number {
+  if (to - from <= 1) return to;
+  const middle = Math.floor((from + to) / 2);
+  return passes(middle) ? findFirst(passes, from, middle) : findFirst(passes, middle, to);
+}

@@ -1,0 +1,30 @@
+/** Chooses the cluster profile that the Workload cluster page describes. */
+
+import {greatest} from "d3-array";
+import type {ClusterClass} from "../scenario/field-kinds.js";
+import type {WorkloadInput} from "./fields.js";
+
+/** Selects the average cluster of the fleet instead of a profile. */
+export const FLEET_AVERAGE = "fleet-average";
+
+export function countNodes({controlPlaneMachines, workers}: ClusterClass): number {
+  return Math.max(1, controlPlaneMachines + workers);
+}
+
+/**
+ * Returns the profile with a name, or else the largest one, which is closest to the limits. The result is `undefined` for the
+ * fleet average and for a fleet without profiles.
+ */
+export function findProfile(profiles: readonly ClusterClass[], name: string): ClusterClass | undefined {
+  if (name === FLEET_AVERAGE) return undefined;
+  return profiles.find((profile) => profile.name === name) ?? greatest(profiles, countNodes);
+}
+
+/** Whether the user entered a node count, which takes precedence over a profile. */
+export function hasOwnNodeCount({nodes}: WorkloadInput): boolean {
+  return typeof nodes === "number";
+}
+
+export function applyProfile(input: WorkloadInput, profile: ClusterClass | undefined): WorkloadInput {
+  return profile && !hasOwnNodeCount(input) ? {...input, nodes: countNodes(profile)} : input;
+}

@@ -1,0 +1,77 @@
+import {describe, expect, test} from "vitest";
+import {
+  convertAmounts,
+  displayCurrency,
+  formatAmount,
+  formatFractionalAmount,
+  formatMoney,
+  USD
+} from "../../../src/lib/text/currency.js";
+import {formatUnitPrice} from "../../../src/lib/text/format.js";
+
+const EUR = {code: "EUR", rate: 0.92};
+const CHF = {code: "CHF", rate: 0.8};
+
+describe("displayCurrency", () => {
+  test("defaults to USD", () => {
+    expect(displayCurrency({})).toEqual({code: "USD", rate: 1});
+    expect(displayCurrency({currency: {}})).toEqual({code: "USD", rate: 1});
+  });
+
+  test("capitalizes a three-letter code and keeps any other name", () => {
+    expect(displayCurrency({currency: {eur: 0.92}})).toEqual(EUR);
+    expect(displayCurrency({currency: {credits: 10}})).toEqual({code: "credits", rate: 10});
+  });
+});
+
+describe("formatAmount", () => {
+  test.each(["USD", "EUR", "GBP", "JPY", "INR", "CHF"])("writes %s as Intl does", (code) => {
+    const intl = new Intl.NumberFormat("en-US", {style: "currency", currency: code, maximumFractionDigits: 0});
+    expect(formatAmount(1_234_567.6, {code, rate: 3})).toBe(intl.format(1_234_567.6));
+  });
+
+  test("puts the minus sign before the symbol, and never on zero", () => {
+    expect(formatAmount(-37, EUR)).toBe("−€37");
+    expect(formatAmount(-0.4, EUR)).toBe("€0");
+  });
+
+  test("treats the name of an object property as an ordinary name", () => {
+    expect(formatAmount(5, {code: "constructor", rate: 1})).toBe("constructor\u00a05");
+  });
+});
+
+describe("formatFractionalAmount", () => {
+  test("shows cents by default, or the digits of a unit price", () => {
+    expect(formatFractionalAmount(1_234.5, EUR)).toBe("€1,234.50");
+    expect(formatFractionalAmount(0.304128, USD, formatUnitPrice)).toBe("$0.304128");
+  });
+
+  test("puts the minus sign before the symbol, and never on zero", () => {
+    expect(formatFractionalAmount(-2.8, EUR)).toBe("−€2.80");
+    expect(formatFractionalAmount(-0.001, EUR)).toBe("€0.00");
+  });
+});
+
+describe("formatMoney", () => {
+  test("converts before it rounds", () => {
+    expect(formatMoney(30_577, EUR)).toBe("€28,131");
+    expect(formatMoney(10.4, {code: "JPY", rate: 150})).toBe("¥1,560");
+  });
+});
+
+describe("convertAmounts", () => {
+  test("converts every dollar amount and keeps its decimals", () => {
+    expect(convertAmounts("Adds $1,000 to $2,500/month, or $6.25 each.", EUR)).toBe(
+      "Adds €920 to €2,300/month, or €5.75 each."
+    );
+  });
+
+  test("keeps signs and the punctuation after an amount", () => {
+    expect(convertAmounts("+$100, then −$50.", CHF)).toBe("+CHF\u00a080, then −CHF\u00a040.");
+  });
+
+  test("leaves other numbers and USD text alone", () => {
+    expect(convertAmounts("1,800 clusters need $KUBECONFIG", EUR)).toBe("1,800 clusters need $KUBECONFIG");
+    expect(convertAmounts("$1,000.50", USD)).toBe("$1,000.50");
+  });
+});

@@ -1,0 +1,43 @@
+import {describe, expect, test} from "vitest";
+import {plan} from "../../../src/lib/plan/plan.js";
+import {fields} from "../../../src/lib/scenario/fields.js";
+import {computeMarginalCost} from "../../../src/lib/whatif/marginal-cost.js";
+import {catalog} from "../../library.js";
+import {onprem} from "../../priced.js";
+
+const fleet = (clusters: number) => ({clusters, machines: 25 * clusters});
+
+describe("computeMarginalCost", () => {
+  test("equals the difference to a plan with 100 more clusters of the same size", () => {
+    const [before, after] = [200, 300].map((clusters) => plan(fleet(clusters), onprem).cost);
+    expect(computeMarginalCost(fleet(200), onprem)).toMatchObject({
+      clusters: 100,
+      monthly: expect.closeTo((after?.eachMonth.plan ?? 0) - (before?.eachMonth.plan ?? 0)),
+      amortized: expect.closeTo((after?.month.plan ?? 0) - (before?.month.plan ?? 0)),
+      addedManagementClusters: 0,
+      threshold: undefined
+    });
+  });
+
+  test("finds the fleet size that needs another management cluster", () => {
+    // 80% of 12,500 VMs per Prism Central is 400 clusters of 25 machines.
+    expect(computeMarginalCost(fleet(350), onprem)).toMatchObject({addedManagementClusters: 1, threshold: 401});
+  });
+
+  test("names the limit that a fixed management cluster count would exceed", () => {
+    expect(computeMarginalCost({...fleet(450), managementClusters: 1}, onprem)).toMatchObject({
+      addedManagementClusters: 0,
+      exceededLimit: "VMs per Prism Central"
+    });
+  });
+
+  test("stops at the largest fleet", () => {
+    const {max} = fields.clusters;
+    expect(computeMarginalCost({clusters: max - 30, machines: max}, onprem)?.clusters).toBe(30);
+    expect(computeMarginalCost({clusters: max, machines: max}, onprem)).toBeUndefined();
+  });
+
+  test("is undefined without prices", () => {
+    expect(computeMarginalCost(fleet(200), catalog)).toBeUndefined();
+  });
+});

@@ -1,0 +1,31 @@
+import {describe, expect, test} from "vitest";
+import {applyProfile, FLEET_AVERAGE, findProfile} from "../../../src/lib/workload/profiles.js";
+
+const edge = {name: "edge", clusters: 2_400, controlPlaneMachines: 1, workers: 0, machineDeployments: 0};
+const large = {name: "large", clusters: 12, controlPlaneMachines: 3, workers: 97, machineDeployments: 2};
+
+describe("findProfile", () => {
+  test("finds a profile by name", () => {
+    expect(findProfile([edge, large], "edge")).toBe(edge);
+  });
+
+  test("falls back to the profile with the most nodes", () => {
+    expect(findProfile([edge, large], "")).toBe(large);
+    expect(findProfile([edge, large], "deleted")).toBe(large);
+  });
+
+  test("is undefined for the fleet average and without profiles", () => {
+    expect(findProfile([edge, large], FLEET_AVERAGE)).toBeUndefined();
+    expect(findProfile([], "edge")).toBeUndefined();
+  });
+});
+
+describe("applyProfile", () => {
+  test("counts control plane machines and workers as nodes", () => {
+    expect(applyProfile({pods: 500}, large)).toEqual({pods: 500, nodes: 100});
+  });
+
+  test("keeps a node count that the user entered", () => {
+    expect(applyProfile({nodes: 7}, large)).toEqual({nodes: 7});
+  });
+});

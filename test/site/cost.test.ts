@@ -1,0 +1,102 @@
+import {csvParse, sum} from "d3";
+import type {Page} from "playwright-core";
+import {expect, test} from "vitest";
+import {downloadOf, headlineOf, showAll, unfold, visit} from "./browser.js";
+import {untilStill} from "./still.js";
+
+const eks =
+  "?clusters=90&provider=aws&controlPlaneMachines=0&managedControlPlane=true&discountPercent=12&currency=EUR:0.92";
+
+/** Reads the first amount in a text. A dash is zero. */
+function amountIn(text: string): number {
+  const [, sign, digits = "0"] = /(−?)[$€]([\d,]+)/.exec(text) ?? [];
+  return Number(digits.replaceAll(",", "")) * (sign ? -1 : 1);
+}
+
+/** Returns the amounts of each row of a table, by the row's heading. */
+async function rowsOf(page: Page, name: string): Promise<Record<string, number[]>> {
+  const rows = await page
+    .getByRole("region", {name, exact: true})
+    .locator("tbody tr, tfoot tr")
+    .evaluateAll((all) => all.map((row) => [...row.children].map((cell) => cell.textContent ?? "")));
+  return Object.fromEntries(rows.map(([label, ...cells]) => [label, cells.map(amountIn)]));
+}
+
+/** Returns the five standard money figures, which the Overview shows partly as notes. */
+async function moneyFigures(page: Page): Promise<number[]> {
+  await untilStill(page);
+  const text = (await page.locator(".key-figures").textContent()) ?? "";
+  const names = ["Upfront (CapEx)", "Monthly (OpEx)", "Amortized monthly", "3-year TCO", "P90 budget"];
+  for (const name of names) expect(text).toContain(name);
+  return names.map((name) => amountIn(text.slice(text.indexOf(name))));
+}
+
+test("an EKS plan is in euros throughout, and its years add up", async () => {
+  const {page, problems} = await visit(`pages/cost${eks}`);
+  const [, , amortized, tco = 0] = await moneyFigures(page);
+  await showAll(page);
+
+  // The price book is a form, which stays in USD.
+  const text = await page.locator("#observablehq-main > :not(#prices)").allTextContents();
+  expect(text.join(" ").match(/.{0,40}\$\d.{0,20}/g)).toBeNull();
+  expect(await page.locator("#prices caption").textContent()).toContain("in USD");
+  // 90 clusters × $0.10 × 730 hours × 0.92
+  expect(await headlineOf(page)).toContain("managed control plane fees (€6,044/month");
+  expect(amountIn((await page.locator("#lines tfoot").textContent()) ?? "")).toBe(amortized);
+
+  const years = await rowsOf(page, "Cost by year");
+  const {Total: total = [], "Total at list prices": list = []} = years;
+  const discount = years["Cloud discount (12%), included in the total"] ?? [];
+  expect([sum(total.slice(0, -1)), total.at(-1)]).toEqual([tco, tco]);
+  expect(list.map((amount, index) => amount + (discount[index] ?? 0))).toEqual(total);
+  expect(tco / (list.at(-1) ?? 0)).toBeCloseTo(0.88, 3);
+
+  const exported = csvParse((await downloadOf(page, "Export CSV: cost by year")).slice(1));
+  expect(exported).toContainEqual(expect.objectContaining({"3-year TCO": String(tco), Currency: "EUR"}));
+  expect(problems).toEqual([]);
+});
+
+test("selecting a commitment gives the TCO that its row promised", async () => {
+  const {page, problems} = await visit(`pages/cost${eks}`, {folded: true});
+  await untilStill(page);
+  expect(await page.locator("#commitments").textContent()).toContain("Reserved Instances");
+  const {"3-year commitment": row = []} = await rowsOf(page, "On demand vs. commitments");
+  const promised = row.at(-3);
+  expect(sum(row.slice(3, -3))).toBe(promised);
+
+  await page.getByRole("button", {name: "Select: 3-year commitment"}).click();
+  await expect.poll(() => headlineOf(page)).toContain("including prepayments");
+  expect((await moneyFigures(page)).slice(0, 4)).toEqual([...row.slice(0, 3), promised]);
+  expect(problems).toEqual([]);
+});
+
+test.each(["?clusters=300&currency=EUR:0.92", "?clusters=300&provider=metal3&growthPercent=60&horizon=36"])(
+  "the figures of %s agree with the Overview and with the tables",
+  async (query) => {
+    const onOverview = await moneyFigures((await visit(query, {folded: true})).page);
+    const {page} = await visit(`pages/cost${query}`, {folded: true});
+    expect(await moneyFigures(page)).toEqual(onOverview);
+
+    const [upfront, monthly, amortized, tco] = onOverview;
+    for (const name of ["Cost by tier", "Cost by region"]) {
+      const {Total: _, ...rows} = await rowsOf(page, name);
+      const totals = [-3, -2, -1].map((column) => sum(Object.values(rows), (row) => row.at(column)));
+      expect(totals).toEqual([upfront, monthly, amortized]);
+    }
+    expect((await rowsOf(page, "Cost by year")).Total?.at(-1)).toBe(tco);
+    expect(await page.locator("#books .selected td").nth(3).textContent().then(String).then(amountIn)).toBe(tco);
+  }
+);
+
+test("a cost entered in USD is added in the display currency", async () => {
+  const {page, problems} = await visit("pages/cost?clusters=350&machines=8750&currency=EUR:0.5", {folded: true});
+  const [, before = 0] = await moneyFigures(page);
+  // 80% of 12,500 VMs per Prism Central is 400 clusters of 25 machines.
+  expect(await page.locator("#per-cluster").textContent()).toMatch(/1 more management cluster.* 401 clusters/);
+
+  await unfold(page);
+  await page.getByLabel("Licenses (USD/month)").fill("5,000");
+  await page.keyboard.press("Enter");
+  await expect.poll(async () => (await moneyFigures(page))[1]).toBe(before + 2_500);
+  expect(problems).toEqual([]);
+});
