@@ -80,7 +80,7 @@ test("standard terms lead to the right place first", () => {
 test("glossary terms lead to the right place", () => {
   expect(
     missed({
-      fleet: /^setting (clusters|machines|fleetController)$|^growth$/,
+      fleet: /^setting (clusters|machines|fleetController)$|^limits#(purchases|sweep)$/,
       machine: /^setting machines$/,
       "cluster profile": /^setting classes$/,
       "management cluster": /^index$|^setting managementClusters$|^layouts$/,
@@ -99,10 +99,10 @@ test("glossary terms lead to the right place", () => {
       guide: /^measurements#guides$/,
       "scale tier": /^measurements#guides$/,
       "required today": /^index#bill$|^memo#order$/,
-      "reserve now": /^growth$/,
+      "reserve now": /^limits#purchases$/,
       capacity: /^index(#room)?$|^limits$/,
       headroom: /^setting headroomPercent$/,
-      utilization: /^index#room$|^(limits|growth)#/,
+      utilization: /^index#room$|^limits#/,
       "hard limit": /^limits$/,
       "soft limit": /^limits$/,
       parameter: /^measurements/,
@@ -125,7 +125,7 @@ test("glossary terms lead to the right place", () => {
 const others = {
   "do savings plans pay off": /^cost#books$|^setting commitment$/,
   "is azure cheaper than amazon": /^cost#books$/,
-  "when do we need a second hub": /^growth$|^layouts$|^limits$/,
+  "when do we need a second hub": /^layouts$|^limits(#purchases)?$/,
   "datacenter outage": /^layouts#failures$|^layouts$/,
   "client-side throttling in the logs": /trouble-throttling-log$/,
   "api server returns 429": /trouble-too-many-requests$/,
@@ -160,7 +160,7 @@ const unseen = {
   "where do the constants come from": /^measurements/,
   "workqueue depth keeps rising": /trouble-queue-grows$/,
   "coredns replicas": /^workload/,
-  "what if we double next year": /^growth$|^setting (to|growthPercent)$/,
+  "what if we double next year": /^limits#forecast$|^setting (to|growthPercent)$/,
   "overhead of rancher": /^bill#platform$|^setting platform$/,
   "will it fit on our spare hosts": /^setting (free|ownHosts)$/,
   "scrape interval": /^setting scrapeSeconds$/,

@@ -40,7 +40,7 @@ export function amountTable(
     el("tbody", "", body),
     footer.length > 0 && el("tfoot", "", footer.map(render))
   );
-  const attributes = {class: "table amounts", role: "region", "aria-label": name};
+  const attributes = {class: "table amount-table", role: "region", "aria-label": name};
   return scrolling(el("div", attributes, table, firstFew(body, FIRST_ROWS)));
 }
 

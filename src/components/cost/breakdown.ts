@@ -1,7 +1,7 @@
 /** Today's cost by tier, and by region, management cluster or cost type. It follows a slider live. */
 
 import {max} from "d3-array";
-import {type CostKey, costKeys} from "../../lib/bom/bom.js";
+import {ADDED_PURCHASE_ID, type CostKey, costKeys} from "../../lib/bom/bom.js";
 import {type BomGroup, type BomTotals, groupBom, sumLines} from "../../lib/bom/groups.js";
 import {FLEET, inWholeUsd} from "../../lib/cost/cost.js";
 import {ownHostsOf, ownHostsWords} from "../../lib/cost/own-hosts.js";
@@ -84,7 +84,7 @@ function bomBreakdown(view: CostView, by: "tier" | "region"): HTMLElement {
       const path = pathOf(key);
       const text = path ? number(values[key], path, write) : write(values[key]);
       const cell = [values[key] ? text : "–", moneyDelta(values[key], baseline?.[key] ?? 0, currency)];
-      const needsForecast = key === "upfront" && !path && mayAddPurchase(live);
+      const needsForecast = key === "upfront" && (!path || values === total) && mayAddPurchase(live);
       return needsForecast ? deferred(el("span", "", cell), forecast?.input === live.input) : cell;
     });
 
@@ -99,8 +99,8 @@ function bomBreakdown(view: CostView, by: "tier" | "region"): HTMLElement {
       ]
     };
   };
-  const totalPath = (key: CostKey) =>
-    key === "upfront" && mayAddPurchase(live) ? "" : `cost.${columns[key].ofPlan}.plan`;
+  const hasAddedPurchase = bom.lines.some(({id}) => id === ADDED_PURCHASE_ID);
+  const totalPath = (key: CostKey) => (key === "upfront" && hasAddedPurchase ? "" : `cost.${columns[key].ofPlan}.plan`);
 
   return amountTable(
     `Cost by ${by}`,

@@ -3,6 +3,7 @@
 import {sort} from "d3-array";
 import {say} from "../../lib/model/say.js";
 import {licenceUnits, oneTimeItems, ownCostItems} from "../../lib/scenario/price-fields.js";
+import {convertAmounts} from "../../lib/text/currency.js";
 import {amountBox} from "../amounts.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
@@ -11,7 +12,7 @@ import {table} from "../table.js";
 const recurringIds: readonly string[] = ownCostItems;
 const oneTimeIds: readonly string[] = oneTimeItems;
 
-export function excludedCosts({input, plan, catalog}: LivePlan): HTMLElement {
+export function excludedCosts({input, plan, catalog, currency}: LivePlan): HTMLElement {
   const boxFor = (id: string, item: string) => {
     if (oneTimeIds.includes(id))
       return amountBox(input, "oneTimeCosts", id, `${item} (one-time cost in USD)`, {
@@ -22,7 +23,7 @@ export function excludedCosts({input, plan, catalog}: LivePlan): HTMLElement {
     return amountBox(input, "ownCosts", id, `${item} (USD/month)`, {unit: "USD/month", placeholder: "USD/month"});
   };
   const excluded = sort(plan.cost?.notIncluded ?? [], ({id}) => rank(id)).map(({id, item, why}) => ({
-    Item: el("span", "", item, el("small", "", why)),
+    Item: el("span", "", item, el("small", "", convertAmounts(why, currency))),
     "Your cost (USD)": boxFor(id, item)
   }));
 

@@ -24,7 +24,10 @@ export function costLead(live: LivePlan): HTMLElement {
   const problem = describeProblem(plan, catalog);
   // The first sentence repeats the heading.
   const terms = sentences(priceWords(plan, catalog)).slice(1);
-  const rate = currency.code === USD.code ? [] : [`1 USD = ${formatExact(currency.rate)} ${currency.code}.`];
+  const rate =
+    currency.code === USD.code
+      ? []
+      : [`1 USD = ${formatExact(currency.rate)} ${currency.code}.`.replaceAll(" ", "\u00a0")];
   return el(
     "span",
     "",

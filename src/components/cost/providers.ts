@@ -42,19 +42,26 @@ export function providerComparison(result: Background<readonly ProviderOption[]>
   });
   const headings = ["Provider", "Upfront", "Monthly", "Amortized monthly", label, "Amortized per CPU thread"];
 
-  const {discountPercent} = plan.scenario;
   return el(
     "div",
     "",
     el("div", "pair", tcoChart(label, options, currency), amountTable("Cost by provider", headings, rows)),
-    el(
-      "p",
-      "footnote",
-      "Each row prices the same fleet and growth. The on-premises TCO includes hardware. ",
-      discountPercent > 0 && `Your ${formatNumber(discountPercent)}% discount applies to every cloud.`
-    ),
+    el("p", "footnote", describeAssumptions(result)),
     managedServiceNotes(result)
   );
+}
+
+function describeAssumptions({plan: {scenario}, currency, value}: Background<readonly ProviderOption[]>): string {
+  const residuals = value
+    .filter(({residualValue}) => residualValue > 1)
+    .map(({book, residualValue}) => `${formatMoney(residualValue, currency)} (${priceBookNames[book]})`);
+  const notes = [
+    "Each row prices the same fleet and growth, and the on-premises TCO includes hardware.",
+    scenario.discountPercent > 0 && `Your ${formatNumber(scenario.discountPercent)}% discount applies to every cloud.`,
+    residuals.length > 0 && `The TCO includes payments for use beyond the planning horizon: ${formatList(residuals)}.`,
+    value.some(({unpriced}) => unpriced) && "A plus sign marks a TCO that lacks some prices."
+  ];
+  return notes.filter(Boolean).join(" ");
 }
 
 const providerName = ({book}: ProviderOption): string => upperFirst(priceBookNames[book]);

@@ -48,7 +48,7 @@ export function unitCosts(live: LivePlan, marginal?: Background<MarginalCost | u
     "div",
     "",
     amountTable("Cost per workload cluster", ["Management cost", "Monthly", "Amortized monthly"], rows),
-    el("p", "footnote", whenCurrent(notes.filter(Boolean).join(" ")))
+    el("p", next?.exceededLimit ? "warning" : "", whenCurrent(notes.filter(Boolean).join(" ")))
   );
 }
 
@@ -58,8 +58,9 @@ function describeMarginalCost(next: MarginalCost): string {
   if (exceededLimit) return `${subject} exceeds a limit: ${exceededLimit}.`;
   if (threshold) {
     const added = formatCount(addedManagementClusters, "more management clusters");
-    return `${subject} requires ${added}. The count first rises at ${formatNumber(threshold)} clusters.`;
+    return `${subject} requires ${added}, starting at a fleet of ${formatNumber(threshold)} clusters.`;
   }
   if (amortized < 0) return `${subject} lowers the cost, because the larger plan fits a cheaper mix of hardware.`;
-  return `${subject} requires no additional ${amortized ? "management cluster" : "hardware"}.`;
+  if (!amortized) return `${subject} costs nothing, because the planned hardware has spare capacity.`;
+  return `${subject} requires no additional management cluster.`;
 }

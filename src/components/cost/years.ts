@@ -52,7 +52,7 @@ export function costByYear(result: Background<DiscountedForecast>): HTMLElement 
     kind
   });
   const fleet: AmountRow = {
-    label: "Workload clusters at the end of the period",
+    label: "Workload clusters in the last month",
     cells: [...net.years.map(({clusters}) => formatNumber(clusters)), ""],
     kind: "memo"
   };

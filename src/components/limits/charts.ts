@@ -9,12 +9,15 @@ import {fields} from "../../lib/scenario/fields.js";
 import {tightFrom} from "../../lib/sizing/limits.js";
 import {atClusters} from "../../lib/sizing/management.js";
 import {formatNumber, formatPercent} from "../../lib/text/format.js";
-import {chart, colours} from "../chart.js";
+import {chart} from "../chart.js";
 import {el} from "../dom.js";
 import {limitsChart, limitTitle} from "../limits.js";
 import type {Background, LivePlan} from "../live-plan.js";
 
 const MAX_BARS = 7;
+
+/** Orange is missing because it marks the thresholds. */
+const lineColors = ["var(--accent)", "var(--tier-observability)", "var(--tier-thanos)", "var(--tier-platform)"];
 
 interface Point {
   readonly x: Date | number;
@@ -31,7 +34,8 @@ export function utilizationChart({plan: {limits, scenario}, catalog}: LivePlan):
 export function forecastChart(result: Background<LimitsForecast>): HTMLElement {
   const {months, limits} = result.value;
   const peakOf = (id: string) => max(months, ({utilization}) => utilization[id]) ?? 0;
-  const closest = sort(limits, ({id}) => -peakOf(id)).slice(0, colours.length);
+  const highest = sort(limits, ({id}) => -peakOf(id)).slice(0, lineColors.length);
+  const closest = sort(highest, ({id}) => -(months[0]?.utilization[id] ?? 0));
   const points = closest.flatMap(({id, label}) =>
     months.map(({date, utilization}): Point => ({x: new Date(date), limit: label, utilization: utilization[id]}))
   );
@@ -41,7 +45,7 @@ export function forecastChart(result: Background<LimitsForecast>): HTMLElement {
 
   const end = dateText(months.at(-1)?.date ?? "");
   const description = `In ${end}: ${closest.map(({label, last}) => `${label}, ${formatPercent(last)}`).join("; ")}.`;
-  return lineChart("Forecast utilization (%)", description, result, {
+  return lineChart("Forecast utilization, with planned expansions (%)", description, result, {
     points,
     x: {type: "utc", tickFormat: (date: Date) => shortMonthText(date.toISOString())},
     markers: additions.map(({date}) => new Date(date)),
@@ -54,7 +58,7 @@ const SWEEP_STEPS = 10;
 /** Plans fleets from one cluster to three times the current size. */
 export function fleetSizeChart(live: LivePlan): HTMLElement {
   const {scenario, limits} = live.plan;
-  const closest = limits.slice(0, colours.length);
+  const closest = limits.slice(0, lineColors.length);
   const largest = Math.min(fields.clusters.max, Math.max(1_000, 3 * scenario.clusters));
   const steps = range(SWEEP_STEPS + 1).map((step) => Math.max(1, Math.round((largest * step) / SWEEP_STEPS)));
 
@@ -100,7 +104,7 @@ function lineChart(title: string, description: string, {plan, catalog}: LivePlan
     marginRight: 60,
     x: {label: null, ticks: width / 160, ...x},
     y: {label: null, percent: true, grid: true, zero: true, ticks: 5},
-    color: {domain: names, range: colours},
+    color: {domain: names, range: lineColors},
     marks: [
       Plot.ruleX(markers, {stroke: "var(--edge)", strokeDasharray: "4 3"}),
       Plot.ruleY(thresholds, {y: "at", stroke: "var(--warm)", strokeDasharray: "4 4"}),
@@ -117,7 +121,7 @@ function lineChart(title: string, description: string, {plan, catalog}: LivePlan
   });
 
   const keys = names.map((name, index) =>
-    el("span", "", el("i", {class: "line", style: `border-color: ${colours[index]}`}), name)
+    el("span", "", el("i", {class: "line", style: `border-color: ${lineColors[index]}`}), name)
   );
   const figure = chart(title, plotOptions, description);
   figure.append(el("p", "legend", keys, markers.length > 0 && el("span", "", el("i", "line dashed"), markerName)));

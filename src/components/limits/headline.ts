@@ -27,10 +27,10 @@ export function limitsLead({plan, catalog}: LivePlan): HTMLElement {
 
 function describeHeadroom({usable, capacity, status}: Limit, {scenario}: Plan): string {
   if (usable >= capacity || status === "over") return "";
-  const headroom = `With ${formatPercent(scenario.headroomPercent / 100)} headroom, ${formatShort(usable)} is usable`;
+  const headroom = `With ${formatPercent(scenario.headroomPercent / 100)} headroom, the usable limit is ${formatShort(usable)}`;
   const isAutomatic =
     scenario.managementClusters === "auto" && scenario.layout === "auto" && scenario.basis !== "guide";
-  return isAutomatic ? `${headroom} before the plan adds a management cluster.` : `${headroom}.`;
+  return isAutomatic ? `${headroom}. Beyond that, the plan adds a management cluster.` : `${headroom}.`;
 }
 
 function quotaWarning(plan: Plan, catalog: Catalog): HTMLElement | undefined {

@@ -74,7 +74,7 @@ function describeColumns({plan: {limits, scenario}}: LivePlan): string {
   const example = limits.find(({usable, capacity}) => usable < capacity);
   const forecast =
     "“Full at” is the fleet size at which today's management clusters reach the usable value. " +
-    "Forecast utilization includes the management clusters that the plan adds.";
+    "Forecast utilization includes the management clusters and Prometheus instances that the plan adds.";
   if (!example) return forecast;
 
   const {label, demand, usable, utilisation} = example;

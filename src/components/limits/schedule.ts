@@ -53,10 +53,12 @@ export function monthByMonth({value: {months, growth}, currency}: Background<Lim
       segmentedControl<Interval>("Forecast interval", intervalNames, interval, select),
       button("Edit growth and lead times", () => editField("mode"))
     ];
-    root.replaceChildren(
-      el("div", "section-head", el("h2", "", "Forecast by month"), el("span", "actions", controls)),
-      table(`${growth} Each row shows the hardware required in that month.`, shown.map(toRow), {few: shown.length})
-    );
+    const head = el("div", "section-head", el("h2", "", "Forecast by month"), el("span", "actions", controls));
+    const caption = `${growth} Each row shows the hardware required in that month.`;
+    const body = table(caption, shown.map(toRow), {few: shown.length});
+    // Months are compared down the columns, so the table scrolls on a phone instead of stacking its cells.
+    body.classList.remove("stacks");
+    root.replaceChildren(head, body);
   };
   render();
   return root;
