@@ -43,9 +43,6 @@ export function chart(title: string, options: (width: number) => Plot.PlotOption
   return root;
 }
 
-/** Colours that can be told apart by everyone, in light and in dark; the first three are also the most different. */
-export const colours = ["var(--accent)", "var(--warm)", "var(--good)", "var(--gold)"] as const;
-
 /** How wide a character is in short names, which hold less white, and in long ones. */
 const [WIDE, USUAL] = [7, 6];
 const LINE = 12;
