@@ -1,17 +1,27 @@
 /** The BOM table with its deltas from the baseline, and the button that exports it. The Overview and the BOM page share both. */
 
-import {ADDED_PURCHASE_ID, type Bom, type CostKey} from "../lib/bom/bom.js";
+import {ADDED_PURCHASE_ID, type Bom, type BomLine, type CostKey} from "../lib/bom/bom.js";
 import {diskPath} from "../lib/bom/explain.js";
-import {type BomGroup, type BomTotals, describeSizes, type Grouping, groupBom, sumLines} from "../lib/bom/groups.js";
+import {
+  type BomGroup,
+  type BomTotals,
+  describeSizes,
+  describeSpecification,
+  type Grouping,
+  groupBom,
+  sumLines
+} from "../lib/bom/groups.js";
+import {DISK_STEP_GIB} from "../lib/cost/disk-size.js";
 import {hasKnownHosts} from "../lib/cost/own-hosts.js";
 import {bomCsv} from "../lib/export/bom.js";
 import {serversWords} from "../lib/plan/headline.js";
 import type {Forecast} from "../lib/risk/overview.js";
+import {GLOBAL} from "../lib/scenario/parse.js";
 import {type Currency, formatAmount} from "../lib/text/currency.js";
 import {formatNumber} from "../lib/text/format.js";
 import {delta, moneyDelta} from "./delta.js";
 import {button, type Child, deferred, el, segmentedControl} from "./dom.js";
-import {forecastOf} from "./draws.js";
+import {exportForecastOf} from "./draws.js";
 import {fileName, save} from "./files.js";
 import {type Background, bomOf, type LivePlan} from "./live-plan.js";
 import {number, scrolling} from "./table.js";
@@ -21,6 +31,8 @@ export interface BomView {
   readonly baseline: LivePlan;
   readonly forecast?: Background<Forecast> | undefined;
   readonly baselineForecast?: Background<Forecast> | undefined;
+  /** Says what the total is, if it is not the hardware that is required today. */
+  readonly totalNote?: string;
 }
 
 /** Whether the first order may have more hardware than today's plan, which only the forecast can tell. */
@@ -38,14 +50,20 @@ export function bomsOf({live, baseline, forecast, baselineForecast}: BomView): {
 }
 
 export function exportBomButton(live: LivePlan, text = "Export BOM (CSV)", className = "primary"): HTMLElement {
-  const exportBom = async () => {
-    const added = mayAddPurchase(live) ? (await forecastOf(live.input)).addedPurchase : undefined;
-    save(fileName("bom", live.plan.scenario, "csv"), bomCsv(bomOf(live, live.currency, added)), "text/csv");
-  };
-  return button(text, exportBom, className);
+  return button(text, () => exportBom(live), className);
 }
 
-const groupingNames: Readonly<Record<Grouping, string>> = {tier: "By tier", region: "By region", line: "All lines"};
+/** Downloads the BOM that is required today. It waits for the forecast if the first order may have more hardware. */
+export async function exportBom(live: LivePlan): Promise<void> {
+  const added = mayAddPurchase(live) ? (await exportForecastOf(live.input)).addedPurchase : undefined;
+  save(fileName("bom", live.plan.scenario, "csv"), bomCsv(bomOf(live, live.currency, added)), "text/csv");
+}
+
+export const groupingNames: Readonly<Record<Grouping, string>> = {
+  tier: "By tier",
+  region: "By region",
+  line: "All lines"
+};
 
 /** The choice outlives the table, which is rebuilt on every change. */
 let grouping: Grouping = "tier";
@@ -62,7 +80,7 @@ export function bomSection(view: BomView, title: string, actions?: Child): HTMLE
     root.replaceChildren(
       el("div", "section-head", el("h2", "", title), controls),
       bomTable(view, grouping),
-      footnote(view)
+      bomFootnote(view)
     );
   };
   render();
@@ -108,16 +126,20 @@ export function bomTable(view: BomView, by: Grouping): HTMLElement {
   const {bom, before} = bomsOf(view);
   const [total, totalBefore] = [sumLines(bom.lines), sumLines(before.lines)];
   const isUsed = ({key}: NumberColumn) => key === "monthly" || total[key] > 0 || totalBefore[key] > 0;
-  const [hardware, costs] = [hardwareColumns.filter(isUsed), costColumns.filter(isUsed)];
+  // Line by line, the specification gives the size of the object storage, and the location needs the column's space.
+  const hardware = hardwareColumns.filter((column) => isUsed(column) && !(by === "line" && column.key === "objectTB"));
+  const costs = costColumns.filter(isUsed);
   const hasAddedPurchase = bom.lines.some(({id}) => id === ADDED_PURCHASE_ID);
   const isForecastCurrent = forecast?.input === live.input;
+  const awaitsForecast = "forecast" in view && mayAddPurchase(live);
 
   /** @param condition selects the lines that explain the figures; `undefined` if nothing explains them */
   const cells = (values: BomTotals, baseline: BomTotals, condition: string | undefined, targets: Child) => {
     const cell = (column: NumberColumn, currency?: Currency) => {
-      const isExplained = condition !== undefined && !(column.key === "upfront" && !condition && hasAddedPurchase);
-      const path = isExplained ? column.path(condition) : "";
-      return numberCell(values[column.key], baseline[column.key], path, column, currency);
+      const isTotalUpfront = column.key === "upfront" && condition === "";
+      const path = condition === undefined || (isTotalUpfront && hasAddedPurchase) ? "" : column.path(condition);
+      const element = numberCell(values[column.key], baseline[column.key], path, column, currency);
+      return isTotalUpfront && awaitsForecast ? deferred(element, isForecastCurrent) : element;
     };
     return [hardware.map((column) => cell(column)), targets, costs.map((column) => cell(column, bom.currency))];
   };
@@ -145,16 +167,16 @@ export function bomTable(view: BomView, by: Grouping): HTMLElement {
   const head = el(
     "tr",
     "",
-    el("th", {scope: "col"}, by === "region" ? "Region" : "Tier"),
-    el("th", {scope: "col", class: "optional"}, by === "region" ? "Contents" : "Specification"),
+    labelHeadings(by),
     hardware.map(heading),
     ["Min. IOPS", "p99 write latency"].map((text) => el("th", {scope: "col", class: "numeric optional"}, text)),
     costs.map(heading)
   );
   const totalLabel = el("th", {scope: "row"}, "Total");
-  const totalNote = el("td", "optional", hasAddedPurchase ? "First order" : "Required today");
+  const note = view.totalNote ?? (hasAddedPurchase ? "First order" : "Required today");
+  const totalNote = el("td", {class: "optional", colspan: by === "line" && "2"}, note);
   const totalRow = el("tr", "", totalLabel, totalNote, cells(total, totalBefore, "", emptyCells(2)));
-  const reserve = forecast && reserveRow(forecast.value, hardware.length + costs.length + 4);
+  const reserve = forecast && reserveRow(forecast.value, head.cells.length);
 
   const table = el(
     "table",
@@ -163,7 +185,7 @@ export function bomTable(view: BomView, by: Grouping): HTMLElement {
     el("tbody", "", rows, removedRows),
     el("tfoot", "", totalRow, reserve && deferred(reserve, isForecastCurrent))
   );
-  return scrolling(el("div", {class: "table bom", role: "region", "aria-label": "Bill of materials"}, table));
+  return scrolling(el("div", {class: `table bom by-${by}`, role: "region", "aria-label": "Bill of materials"}, table));
 }
 
 function numberCell(
@@ -179,30 +201,36 @@ function numberCell(
   return el("td", `figure${column.isOptional ? " optional" : ""}`, figure, change);
 }
 
+function labelHeadings(by: Grouping): HTMLElement[] {
+  const optional = {tier: ["Specification"], region: ["Contents"], line: ["Location", "Specification"]}[by];
+  return [
+    el("th", {scope: "col"}, by === "region" ? "Region" : "Tier"),
+    ...optional.map((text) => el("th", {scope: "col", class: "optional"}, text))
+  ];
+}
+
+/** On a phone, the location and the details move into the row heading. */
 function labelCells(group: BomGroup, by: Grouping, details = describeGroup(group, by)): HTMLElement[] {
   const [line] = group.lines;
-  const place = by === "line" && line?.tier && [line.region, line.managementCluster].filter(Boolean).join(", ");
+  const location = by === "line" && line ? [describeLocation(line)] : [];
   const swatch = group.tier && el("i", `swatch tier-${group.tier}`);
+  const summary = el("small", "phone-only", [...location, ...details].filter(Boolean).join("; "));
+  const detailLines = details.map((text) => el("div", "", text));
   return [
-    el(
-      "th",
-      {scope: "row"},
-      swatch,
-      group.name,
-      place && el("small", "", place),
-      el("small", "phone-only", details.join("; "))
-    ),
-    el(
-      "td",
-      "optional",
-      details.map((text) => el("div", "", text))
-    )
+    el("th", {scope: "row"}, swatch, group.name, summary),
+    ...location.map((text) => el("td", "optional", text)),
+    el("td", "optional", detailLines)
   ];
+}
+
+function describeLocation({region, managementCluster}: BomLine): string {
+  return region === GLOBAL ? "Global tier" : [region, managementCluster].filter(Boolean).join(", ");
 }
 
 function describeGroup({lines, condition}: BomGroup, by: Grouping): string[] {
   if (!condition) return [];
-  if (by !== "region") return describeSizes(lines);
+  if (by === "line") return lines.map(describeSpecification);
+  if (by === "tier") return describeSizes(lines);
   const clusters = new Set(lines.map(({managementCluster}) => managementCluster).filter(Boolean)).size;
   return [clusters ? `${clusters} management cluster${clusters === 1 ? "" : "s"}` : "Shared services"];
 }
@@ -225,14 +253,17 @@ function reserveRow({reserve}: Forecast, columns: number): HTMLElement | undefin
   return el("tr", "reserve", el("td", {colspan: String(columns)}, text));
 }
 
-function footnote({live: {plan, catalog}}: BomView): HTMLElement {
+/** @param namesServers whether to begin with the servers that are required today */
+export function bomFootnote({live: {plan, catalog}}: BomView, namesServers = true): HTMLElement {
   const {bought, cost} = plan;
   const servers = bought && cost && serversWords(bought, cost, catalog);
   return el(
     "p",
     "footnote",
-    servers && [el("b", "", servers), " The VMs run on these servers, and server cost is allocated to the tiers. "],
+    servers && namesServers && [el("b", "", servers), " "],
+    servers && "Server cost is allocated to the tiers that run on the servers. ",
     "IOPS and latency are the strictest per-disk targets in each row. ",
+    `Disks are rounded up to a multiple of ${DISK_STEP_GIB} GiB, and priced at their size before rounding. `,
     "Amortized monthly adds hardware and prepayments, spread over their term."
   );
 }

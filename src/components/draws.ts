@@ -47,6 +47,10 @@ export const forecastOf = (input: ScenarioInput): Promise<Answers["forecast"]> =
 export const baselineForecastOf = (input: ScenarioInput): Promise<Answers["forecast"]> =>
   ask(forecaster, "baseline", input, {about: "forecast", today: today()});
 
+/** An export has its own channel, so that it never replaces the forecast that the page is waiting for. */
+export const exportForecastOf = (input: ScenarioInput): Promise<Answers["forecast"]> =>
+  ask(forecaster, "export", input, {about: "forecast", today: today()});
+
 export const overviewDetailsOf = (input: ScenarioInput): Promise<Answers["overview"]> =>
   ask(forecaster, "overview", input, {about: "overview", today: today()});
 

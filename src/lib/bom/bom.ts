@@ -6,6 +6,7 @@
 import {group, sum} from "d3-array";
 import {type Role, tierGroups} from "../catalog/vocabulary.js";
 import {inWholeUsd} from "../cost/cost.js";
+import {diskPerVmGiB} from "../cost/disk-size.js";
 import type {BoughtLine} from "../cost/hardware.js";
 import type {BillLine} from "../model/bill.js";
 import {isRunByCloud, type Plan} from "../plan/plan.js";
@@ -88,12 +89,17 @@ export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
 
 const tierByRole = new Map(tierGroups.flatMap(({id, roles}) => roles.map((role): [Role, TierId] => [role, id])));
 
+/** Returns the name of the tier that a role belongs to. */
+export function tierNameOfRole(role: Role): string {
+  const tier = tierByRole.get(role);
+  return tier ? tierName(tier) : role;
+}
+
 export function tierName(tier: TierId): string {
   return tierGroups.find(({id}) => id === tier)?.name ?? tier;
 }
 
 function describeLine(line: BillLine, bought: BoughtLine | undefined, plan: Plan): Omit<BomLine, CostKey> {
-  const disks = [bought?.disk?.sizeGiB.plan ?? 0, bought?.systemDisk?.sizeGiB ?? 0];
   const hasTargets = !isRunByCloud(line, plan);
   return {
     id: line.id,
@@ -106,7 +112,7 @@ function describeLine(line: BillLine, bought: BoughtLine | undefined, plan: Plan
     quantity: bought?.count.plan ?? 0,
     vcpu: bought?.vcpu.plan ?? 0,
     memoryGiB: bought?.memoryGiB.plan ?? 0,
-    diskGiB: sum(disks, orderableDiskGiB),
+    diskGiB: bought ? diskPerVmGiB(bought) : 0,
     objectTB: Math.round(10 * (line.objectTB?.plan ?? 0)) / 10,
     iops: (hasTargets && line.iops) || undefined,
     latencyMs: (hasTargets && line.latencyMs) || undefined
@@ -117,13 +123,6 @@ function itemOf(line: BillLine, bought: BoughtLine | undefined, plan: Plan): str
   if (bought) return bought.hosts ? "VM" : bought.item;
   if (line.objectTB) return "Object storage";
   return isRunByCloud(line, plan) ? "Managed service" : "Not priced";
-}
-
-export const DISK_STEP_GIB = 10;
-
-/** Rounds a disk up to a size that people order: a multiple of 10 GiB, or a power of two, which some clouds sell as a fixed size. */
-export function orderableDiskGiB(sizeGiB: number): number {
-  return Number.isInteger(Math.log2(sizeGiB)) ? sizeGiB : DISK_STEP_GIB * Math.ceil(sizeGiB / DISK_STEP_GIB);
 }
 
 function costOnlyLine(id: string, name: string, usd: Costs): BomLine {

@@ -1,30 +1,65 @@
-/** Explains the one BOM figure that the plan itself does not have: disk space after rounding to orderable sizes. */
+/** Explains the BOM figures that the plan itself does not have: disks in orderable sizes, and the guide's disk targets. */
 
 import type {Catalog} from "../catalog/tables.js";
+import {DISK_STEP_GIB, orderableDiskGiB} from "../cost/disk-size.js";
 import {linesWhere} from "../model/bill.js";
 import type {Explanation} from "../model/explanation.js";
 import {explain} from "../plan/explain.js";
 import type {Plan} from "../plan/plan.js";
 import {formatNumber} from "../text/format.js";
-import {buildBom, DISK_STEP_GIB} from "./bom.js";
+import {buildBom} from "./bom.js";
+import {findGuideDiskTargets, requiredDiskGiB} from "./disk-targets.js";
 import {sumLines} from "./groups.js";
 
 /** Returns the path of the disk space of some BOM lines, or of all lines if there is no condition. */
 export const diskPath = (condition = ""): string => `bom.${condition}.diskGiB`;
 
-/** Explains a path from `diskPath`, and passes any other path on to the plan's own explanation. */
-export function explainWithBom(plan: Plan, catalog: Catalog, path: string): Explanation {
-  const [, condition] = /^bom\.(.*)\.diskGiB$/.exec(path) ?? [];
-  if (condition === undefined) return explain(plan, catalog, path);
+/** Returns the path of the size of one disk of a line. */
+export const diskSizePath = (lineId: string): string => `bom.${lineId}.diskSizeGiB`;
 
+export const guideTargetPath = (metric: "iops" | "latency"): string => `bom.${metric}.guideTarget`;
+
+/** Explains the paths above, and passes any other path on to the plan's own explanation. */
+export function explainWithBom(plan: Plan, catalog: Catalog, path: string): Explanation {
+  const [, subject = "", figure] = /^bom\.(.*)\.(\w+)$/.exec(path) ?? [];
+  if (figure === "diskGiB") return explainDiskSpace(plan, catalog, subject);
+  if (figure === "diskSizeGiB") return explainDiskSize(plan, catalog, subject);
+  if (figure === "guideTarget") return explainGuideTarget(plan, catalog, subject);
+  return explain(plan, catalog, path);
+}
+
+function explainDiskSpace(plan: Plan, catalog: Catalog, condition: string): Explanation {
   const ids = new Set((condition ? linesWhere(plan.bill, condition) : plan.bill).map(({id}) => id));
   const lines = buildBom(plan).lines.filter(({id, diskGiB}) => ids.has(id) && diskGiB > 0);
   return {
     label: "Disk space to order",
     value: sumLines(lines).diskGiB,
     unit: "GiB",
-    formula: `sum of VMs × disk size, with each disk rounded up to ${DISK_STEP_GIB} GiB`,
+    formula: `sum of VMs × disk size, with each disk rounded up to a multiple of ${DISK_STEP_GIB} GiB`,
     substituted: lines.map(({quantity, diskGiB}) => `${formatNumber(quantity)} × ${formatNumber(diskGiB)}`).join(" + "),
     terms: [explain(plan, catalog, `bought.${condition || "totals"}.storageGB.plan`)]
   };
+}
+
+function explainDiskSize(plan: Plan, catalog: Catalog, lineId: string): Explanation {
+  const requiredGiB = requiredDiskGiB(plan, lineId);
+  const sizeGiB = orderableDiskGiB(requiredGiB);
+  return {
+    label: "Disk size to order",
+    value: sizeGiB,
+    unit: "GiB",
+    formula: `required size, rounded up to a multiple of ${DISK_STEP_GIB} GiB unless it is a power of two`,
+    substituted: `${formatNumber(requiredGiB)} GiB, ordered as ${formatNumber(sizeGiB)} GiB`,
+    terms: [explain(plan, catalog, `bill.${lineId}.storageGB.plan`)]
+  };
+}
+
+function explainGuideTarget(plan: Plan, catalog: Catalog, metric: string): Explanation {
+  const targets = findGuideDiskTargets(plan.tier.id, catalog);
+  const row = metric === "iops" ? targets.iops : targets.latency;
+  if (!row) throw new Error(`the guide has no ${metric} target for this scale tier`);
+
+  const {id, value, unit, source, section, kind} = row;
+  const label = metric === "iops" ? "Minimum etcd disk IOPS" : "Maximum etcd p99 fsync latency";
+  return {label, value, unit, source, section, kind, cell: {file: "guide/settings.csv", row: id, column: "value"}};
 }

@@ -92,6 +92,12 @@ export function describeSizes(lines: readonly BomLine[]): string[] {
   });
 }
 
+/** Describes one VM of a line with its disk, such as "4 vCPU, 16 GiB, 100 GiB disk" or "m6a.xlarge, 100 GiB disk". */
+export function describeSpecification(line: BomLine): string {
+  if (line.objectTB) return `${formatNumber(line.objectTB)} TB`;
+  return line.diskGiB ? `${sizeName(line)}, ${formatNumber(line.diskGiB)} GiB disk` : sizeName(line);
+}
+
 function sizeName({item, vcpu, memoryGiB}: BomLine): string {
   return item === "VM" ? `${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB` : item;
 }

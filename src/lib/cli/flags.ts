@@ -41,7 +41,7 @@ const choice =
   };
 
 const formats = {
-  plan: ["json", "csv", "table", "order"],
+  plan: ["json", "csv", "table", "bom", "order"],
   compare: ["table", "json", "csv", "markdown"],
   layouts: ["table", "json"],
   explain: ["text", "json"],
@@ -76,7 +76,13 @@ export const flags = {
   book: text("FILE", PRICED)`Custom price book as a CSV or Excel file, in the format that the Cost page exports.`,
   confirmPrices: readBy(splitList, "LIST", `${OF_ONE_PLAN} compare`)`
     Price IDs, or "all", for which to suppress the warning that a price differs 100× from the built-in price.`,
-  format: choice("FORMAT", formats)`Output format.`,
+  format: {
+    ...choice("FORMAT", formats)`Output format.`,
+    helpByCommand: {
+      plan: `Output format. bom is the bill of materials that the site exports, order is the order list, and csv is the
+        detailed BOM with all columns. All three are CSV.`
+    }
+  },
   details: toggle("plan")`
     Add the action plan, per-node requirements, optional tiers, cost breakdown, all limits, quotas and notes. Implies
     --format table.`,

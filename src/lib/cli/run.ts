@@ -1,5 +1,7 @@
+import {buildBom} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type Compared, compareAll} from "../compare/compare.js";
+import {bomCsv} from "../export/bom.js";
 import {changeMarkdown, compareCsv} from "../export/compare.js";
 import {compareReport} from "../export/compare-text.js";
 import {orderCsv} from "../export/order.js";
@@ -8,6 +10,7 @@ import {parametersCsv, riskCsv, tornadoCsv} from "../export/risk.js";
 import {riskReport} from "../export/risk-text.js";
 import {explanationJson, explanationText, planText} from "../export/terminal.js";
 import {growthOf} from "../growth/growth.js";
+import {findAddedPurchase} from "../growth/money.js";
 import {aheadOf} from "../growth/outlook.js";
 import {explainOption} from "../layout/compare.js";
 import {type Plan, plan} from "../plan/plan.js";
@@ -42,7 +45,10 @@ const runners: Readonly<Record<string, (call: Call) => Promise<Answer>>> = {
   prices: async ({command, files}) => (await import("./prices.js")).fetchPrices(command, files),
   async serve(call) {
     const {port = 3000, host = "127.0.0.1"} = call.command;
-    const link = formatLink(await scenarioOf(call), call.catalog);
+    const input = await scenarioOf(call);
+    // A query would replace the site's opening scenario with the CLI's defaults.
+    const hasScenario = call.command.scenario !== undefined || Object.keys(input).length > 0;
+    const link = hasScenario ? formatLink(input, call.catalog) : "";
     return {output: `${await call.files.serve({port, host})}${link}\n`};
   }
 };
@@ -64,6 +70,10 @@ function planOutput(planned: Plan, input: ScenarioInput, catalog: Catalog, {comm
   const {format, neededBy, details} = command;
   if (format === "json") return planFileText(planned, catalog, costInterval(planned, catalog), today);
   if (format === "csv") return billCsv(planned, catalog, formatLink(input, catalog), costInterval(planned, catalog));
+  if (format === "bom") {
+    const addedPurchase = findAddedPurchase(planned, growthOf(input, catalog, today).money);
+    return bomCsv(buildBom(planned, {addedPurchase}));
+  }
   const years = budgeted(input, catalog, today);
   if (format === "order") return orderCsv(planned, catalog, files.operations.orders, years, neededBy);
   return `${planText(planned, catalog, years, {details})}\n`;

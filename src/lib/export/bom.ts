@@ -1,10 +1,16 @@
 /** Writes the BOM as CSV: the table on screen with one row per line, and nothing else. */
 
 import {type Bom, type BomLine, tierName} from "../bom/bom.js";
-import {type Cell, formatCsv} from "../text/format.js";
+import {type Columns, csvOf} from "../text/columns.js";
+import type {Currency} from "../text/currency.js";
 
 export function bomCsv({lines, currency}: Bom): string {
-  const columns: Readonly<Record<string, (line: BomLine) => Cell>> = {
+  return csvOf(bomColumns(currency), lines);
+}
+
+/** Returns the columns of the CSV file, which the order workbook's BOM sheet shares. */
+export function bomColumns(currency: Currency): Columns<BomLine> {
+  return {
     Region: ({region}) => region,
     "Management cluster": ({managementCluster}) => managementCluster,
     Tier: ({tier}) => (tier ? tierName(tier) : "Other costs"),
@@ -24,7 +30,4 @@ export function bomCsv({lines, currency}: Bom): string {
     [`Monthly (${currency.code})`]: ({monthly}) => monthly,
     [`Amortized monthly (${currency.code})`]: ({amortized}) => amortized
   };
-  const cells = Object.entries(columns);
-  const rows = lines.map((line) => Object.fromEntries(cells.map(([heading, cell]) => [heading, cell(line)])));
-  return formatCsv(Object.keys(columns), rows);
 }

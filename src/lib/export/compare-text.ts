@@ -1,12 +1,15 @@
-/** Formats the report of `headroom compare --format table`. */
+/** Formats the report of `headroom compare --format table`. Hardware and cost come from the BOM, as on the site. */
 
-import {groups} from "d3-array";
-import {type Compared, type ComparedRow, compareAll, comparedFigures, withoutCents} from "../compare/compare.js";
-import {partName} from "../cost/pricing.js";
+import {groups, sum} from "d3-array";
+import {type Bom, buildBom} from "../bom/bom.js";
+import {type BomTotals, groupBom, sumLines} from "../bom/groups.js";
+import {type Compared, comparedFigures, compareFailures, sharedTcoLabel} from "../compare/compare.js";
 import type {FailureScope} from "../failure/losses.js";
-import {moneyRows} from "../growth/money.js";
+import {findAddedPurchase, moneyRows} from "../growth/money.js";
 import {headline} from "../plan/headline.js";
-import {formatNumber, formatUsd, formatUsdDelta, paragraphs, upperFirst} from "../text/format.js";
+import {hardwareOf} from "../plan/plan.js";
+import {type Currency, convertAmounts, displayCurrency, formatAmount, formatMoney} from "../text/currency.js";
+import {formatNumber, paragraphs, upperFirst} from "../text/format.js";
 import {formatTable, section, type TableRow, wrap} from "../text/terminal.js";
 
 /** With more scenarios than this, the differences need a table of their own to fit the terminal. */
@@ -18,68 +21,154 @@ const failureTitles: Readonly<Record<FailureScope, string>> = {
   region: "Region failure"
 };
 
+const hardwareNames = {
+  vms: "VMs",
+  vcpu: "vCPU",
+  memoryGiB: "RAM (GiB)",
+  diskGiB: "Disk (GiB)",
+  objectTB: "Object storage (TB)"
+} as const;
+
+/** One row of the report, with a value for each scenario. Money is in whole units of the display currency. */
+interface Metric {
+  readonly group: string;
+  readonly name: string;
+  readonly values: readonly (number | undefined)[];
+  readonly isMoney?: boolean;
+}
+
 /** Returns a summary of each scenario and a table of their metrics. Letters stand in for the names, which can be long. */
 export function compareReport(compared: readonly Compared[]): string {
+  const currency = displayCurrency(compared[0]?.plan.scenario ?? {});
   const letters = compared.map((_, index) => String.fromCharCode("A".charCodeAt(0) + index));
   const differenceHeadings = letters.slice(1).map((letter) => `${letter} vs. A`);
-  const summaries = compared.map((scenario, index) => wrap(summarize(scenario), `${letters[index]}: `));
-  const rows = withoutCents(compareAll(compared).filter(({level}) => level !== "line"));
+  const summaries = compared.map((scenario, index) => wrap(summarize(scenario, currency), `${letters[index]}: `));
+  const metrics = listMetrics(compared, currency);
 
+  const values = (metric: Metric) => valueCells(metric, currency);
+  const differences = (metric: Metric) => differenceCells(metric, currency);
   if (compared.length <= MAX_WITH_DIFFERENCES) {
-    const cells = (row: ComparedRow) => [...valueCells(row), ...differenceCells(row)];
-    return paragraphs(...summaries, metricsTable([...letters, ...differenceHeadings], rows, cells));
+    const cells = (metric: Metric) => [...values(metric), ...differences(metric)];
+    return paragraphs(...summaries, metricsTable([...letters, ...differenceHeadings], metrics, cells));
   }
 
-  const changed = rows.filter(({deltas}) => deltas.some(Boolean));
+  const changed = metrics.filter((metric) => differences(metric).some(Boolean));
   return paragraphs(
     ...summaries,
-    metricsTable(letters, rows, valueCells),
-    section("Differences", metricsTable(differenceHeadings, changed, differenceCells))
+    metricsTable(letters, metrics, values),
+    section("Differences", metricsTable(differenceHeadings, changed, differences))
   );
 }
 
-function summarize({name, plan, catalog, money}: Compared): string {
-  const total = money && moneyRows(money, catalog).at(-1);
-  const cost = total && [`${total.name}: ${formatUsd(total.usd)}`, ...total.notes.map(upperFirst)].join(". ");
-  return [name, headline(plan, catalog), cost && `${cost.replace(/\.$/, "")}.`].filter(Boolean).join("\n");
+function summarize({name, plan, catalog, money}: Compared, currency: Currency): string {
+  const lines = [name, headline(plan, catalog)];
+  const tco = money && moneyRows(money, catalog).at(-1);
+  if (tco) {
+    const notes = convertAmounts(tco.notes.map(upperFirst).join(" "), currency);
+    lines.push(`${tco.name}: ${formatMoney(money.tco, currency)}. ${notes}`);
+  }
+  return lines.join("\n");
+}
+
+/** Returns the hardware and cost totals, then each tier, then each kind of failure. */
+function listMetrics(compared: readonly Compared[], currency: Currency): Metric[] {
+  const boms = compared.map(({plan, money}) =>
+    buildBom(plan, {currency, addedPurchase: findAddedPurchase(plan, money)})
+  );
+  const totals = boms.map(({lines}) => sumLines(lines));
+  const hasValues = ({values}: Metric) => values.some(Boolean);
+
+  return [
+    ...hardwareTotals(compared, totals).filter(hasValues),
+    ...costTotals(compared, totals, currency),
+    ...tierMetrics(boms).filter(hasValues),
+    ...failureMetrics(compared, currency)
+  ];
+}
+
+function hardwareTotals(compared: readonly Compared[], totals: readonly BomTotals[]): Metric[] {
+  const group = "Required today";
+  return [
+    {group, name: "Management clusters", values: compared.map(({plan}) => plan.management.clusters)},
+    {group, name: "New servers", values: compared.map(({plan}) => hardwareOf(plan).hosts?.plan)},
+    ...hardwareMetrics(group, totals)
+  ];
+}
+
+function hardwareMetrics(group: string, totals: readonly (BomTotals | undefined)[]): Metric[] {
+  const keys = Object.keys(hardwareNames) as (keyof typeof hardwareNames)[];
+  return keys.map((key) => ({group, name: hardwareNames[key], values: totals.map((total) => total?.[key])}));
+}
+
+function costTotals(compared: readonly Compared[], totals: readonly BomTotals[], {rate}: Currency): Metric[] {
+  const metric = (name: string, values: Metric["values"]): Metric => ({group: "Cost", name, values, isMoney: true});
+  const fromBom = (key: keyof BomTotals) => totals.map((total) => total[key]);
+  const fromForecast = (key: "tco" | "total") => compared.map(({money}) => Math.round((money?.[key] ?? 0) * rate));
+
+  const tco = fromForecast("tco");
+  const payments = fromForecast("total");
+  const depreciation = tco.map((amount, index) => amount - (payments[index] ?? 0));
+  const tcoParts = [
+    metric("TCO: depreciation of existing hosts", depreciation),
+    metric("TCO: total payments", payments)
+  ];
+  return [
+    metric("Upfront (CapEx)", fromBom("upfront")),
+    metric("Monthly (OpEx)", fromBom("monthly")),
+    metric("Amortized monthly", fromBom("amortized")),
+    metric(sharedTcoLabel(compared), tco),
+    ...(sum(depreciation) ? tcoParts : [])
+  ];
+}
+
+function tierMetrics(boms: readonly Bom[]): Metric[] {
+  const tiersByScenario = boms.map((bom) => groupBom(bom, "tier"));
+  const all = tiersByScenario.flat().sort((a, b) => Number(!a.tier) - Number(!b.tier));
+
+  return [...new Set(all.map(({name}) => name))].flatMap((group) => {
+    const tiers = tiersByScenario.map((own) => own.find(({name}) => name === group));
+    const amortized = tiers.map((tier) => tier?.amortized);
+    return [...hardwareMetrics(group, tiers), {group, name: "Amortized monthly", values: amortized, isMoney: true}];
+  });
+}
+
+function failureMetrics(compared: readonly Compared[], {rate}: Currency): Metric[] {
+  return compareFailures(compared).map(({id, figure, values}) => {
+    const {label, unit} = comparedFigures[figure];
+    const isMoney = unit.startsWith("USD");
+    return {
+      group: failureTitles[id as FailureScope],
+      name: unit && !isMoney ? `${label} (${unit})` : label,
+      values: values.map((value) => value && (isMoney ? Math.round(value.plan * rate) : value.plan)),
+      isMoney
+    };
+  });
 }
 
 function metricsTable(
   headings: readonly string[],
-  rows: readonly ComparedRow[],
-  cellsOf: (row: ComparedRow) => string[]
+  metrics: readonly Metric[],
+  cellsOf: (metric: Metric) => string[]
 ): string {
-  const body = groups(rows, groupTitle).flatMap(([title, group]): TableRow[] => [
+  const body = groups(metrics, ({group}) => group).flatMap(([title, own]): TableRow[] => [
     `${title}:`,
-    ...group.map((row) => [metricName(row), ...cellsOf(row)])
+    ...own.map((metric) => [metric.name, ...cellsOf(metric)])
   ]);
   return formatTable(["METRIC", ...headings], body);
 }
 
-function groupTitle({level, id}: ComparedRow): string {
-  if (level === "total") return "Totals";
-  if (level === "failure") return failureTitles[id as FailureScope];
-  return id === "etcd" ? id : upperFirst(partName(id));
+function formatValue(value: number, {isMoney}: Metric, currency: Currency): string {
+  return isMoney ? formatAmount(value, currency) : formatNumber(value);
 }
 
-function isMoney({figure}: ComparedRow): boolean {
-  return comparedFigures[figure].unit.startsWith("USD");
+function valueCells(metric: Metric, currency: Currency): string[] {
+  return metric.values.map((value) => (value === undefined ? "" : formatValue(value, metric, currency)));
 }
 
-function metricName(row: ComparedRow): string {
-  const {label, unit} = comparedFigures[row.figure];
-  if (!isMoney(row)) return unit ? `${label} (${unit})` : label;
-  return unit.endsWith("/month") && !/month/i.test(label) ? `${label} (per month)` : label;
-}
-
-function valueCells(row: ComparedRow): string[] {
-  const format = isMoney(row) ? formatUsd : formatNumber;
-  return row.values.map((value) => (value ? format(value.plan) : ""));
-}
-
-function differenceCells(row: ComparedRow): string[] {
-  return row.deltas.slice(1).map((delta) => {
-    if (!delta) return "";
-    return isMoney(row) ? formatUsdDelta(delta) : `${delta > 0 ? "+" : "−"}${formatNumber(Math.abs(delta))}`;
+function differenceCells(metric: Metric, currency: Currency): string[] {
+  const [baseline = 0, ...others] = metric.values;
+  return others.map((value = 0) => {
+    if (value === baseline) return "";
+    return `${value > baseline ? "+" : "−"}${formatValue(Math.abs(value - baseline), metric, currency)}`;
   });
 }

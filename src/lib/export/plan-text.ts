@@ -1,35 +1,38 @@
 /** Formats the report of `headroom plan --format table`. */
 
-import {groups, sum} from "d3-array";
+import {groups} from "d3-array";
+import {ADDED_PURCHASE_ID, type Bom, buildBom, costKeys} from "../bom/bom.js";
+import {requiredDiskGiB} from "../bom/disk-targets.js";
+import {type BomGroup, type BomTotals, describeSizes, groupBom, sumLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
+import {roleName} from "../catalog/vocabulary.js";
 import {withoutPrice} from "../cost/cost.js";
-import type {BoughtLine} from "../cost/hardware.js";
+import {orderableDiskGiB} from "../cost/disk-size.js";
 import {ownHostsOf, ownHostsWords} from "../cost/own-hosts.js";
 import {regionWords} from "../cost/pricing.js";
 import {answerOf, fleetSentence} from "../growth/headline.js";
-import {paidParts} from "../growth/money.js";
+import {findAddedPurchase} from "../growth/money.js";
 import {roomAhead} from "../growth/room.js";
-import {type BillLine, linesWhere} from "../model/bill.js";
+import type {BillLine} from "../model/bill.js";
 import {say} from "../model/say.js";
 import {headline, managersWords, priceWords, spreadWords} from "../plan/headline.js";
 import {type QuotaLine, quotaLines} from "../plan/open-quotas.js";
-import {hardwareOf, isRunByCloud, type Plan} from "../plan/plan.js";
-import {purchaseFor, type RollUp, rollUpByGroup, rollUpByRole} from "../plan/roll-up.js";
+import {hardwareOf, type Plan} from "../plan/plan.js";
+import {purchaseFor} from "../plan/roll-up.js";
 import {canaryOffer, managedOffer, optionalTiers} from "../plan/tiers.js";
 import type {FieldKey} from "../scenario/fields.js";
 import {formatFlag} from "../scenario/flag-names.js";
 import {traitsOf} from "../sizing/basis-traits.js";
 import type {Limit} from "../sizing/limits.js";
+import {type Currency, convertAmounts, formatAmount} from "../text/currency.js";
 import {
   formatCount,
   formatNumber,
   formatPercent,
   formatShort,
-  formatUsd,
   formatUsdDelta,
   lowerFirst,
-  paragraphs,
-  upperFirst
+  paragraphs
 } from "../text/format.js";
 import {bulletList, formatTable, keepTogether, section, type TableRow, wrap} from "../text/terminal.js";
 import {metricsCompared} from "../whatif/alternatives.js";
@@ -40,7 +43,6 @@ import {
   costTable,
   type Forecast,
   forecastWarnings,
-  formatHardware,
   limitName,
   limitStatuses,
   limitTypes,
@@ -65,19 +67,20 @@ const FLAGS_NEEDED = "flags-needed";
 export function planText(plan: Plan, catalog: Catalog, forecast?: Forecast, {details}: PlanTextOptions = {}): string {
   const warnings = plan.notices.filter(({level, code}) => level === "warning" || code === FLAGS_NEEDED);
   const notes = plan.notices.filter((notice) => !warnings.includes(notice));
+  const bom = buildBom(plan, {addedPurchase: findAddedPurchase(plan, forecast?.money)});
 
   return paragraphs(
     wrap(answerText(plan, catalog, forecast)),
-    bomSection(plan, catalog, forecast),
+    bomSection(plan, bom, catalog, forecast),
     costSection(plan, catalog, forecast),
     forecast && closestLimitsSection(forecast, details),
     section(
       "Warnings",
-      noticeList([...warnings, ...(forecast ? forecastWarnings(forecast) : [])]),
+      noticeList([...warnings, ...(forecast ? forecastWarnings(forecast) : [])], bom.currency),
       bulletList(forecast?.notices.map(({message}) => message) ?? [])
     ),
     details
-      ? paragraphs(detailsText(plan, catalog, forecast), section("Notes", noticeList(notes)))
+      ? paragraphs(detailsText(plan, bom, catalog, forecast), section("Notes", noticeList(notes, bom.currency)))
       : detailsHint(notes.length)
   );
 }
@@ -93,56 +96,44 @@ function detailsHint(noteCount: number): string {
   return `Add --details for the action plan, per-node sizing, optional tiers, all limits and ${last}.`;
 }
 
-function bomSection(plan: Plan, catalog: Catalog, forecast: Forecast | undefined): string {
-  const {nodes, vcpu, memoryGiB, storageGB, hosts} = hardwareOf(plan);
-  const tiers = rollUpByGroup(plan).filter(({lines}) => lines > 0);
-  const total = [formatAmount(nodes.plan), "", ...[vcpu, memoryGiB, storageGB].map((one) => formatAmount(one.plan))];
-  const countHeading = plan.cost && plan.cost.priceBook !== "onprem" ? "INSTANCES" : "VMs";
-  const table = formatTable(
-    ["TIER", countHeading, "SIZE", "vCPU", "RAM (GiB)", "DISK (GB)"],
-    [...tiers.map((tier) => tierRow(tier, plan)), ["Required today", ...total]]
-  );
+function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecast | undefined): string {
+  const row = (name: string, sizes: readonly string[], totals: BomTotals) => [
+    name,
+    sizes.join("\n"),
+    ...[totals.vms, totals.vcpu, totals.memoryGiB, totals.diskGiB].map(formatWhole),
+    ...costKeys.map((key) => formatCost(totals[key], bom.currency))
+  ];
+  const groupRow = (group: BomGroup) => row(group.name, group.tier ? describeSizes(group.lines) : [], group);
 
+  const all = groupBom(bom, "tier");
+  const today = all.filter(({key}) => key !== ADDED_PURCHASE_ID);
+  const added = all.find(({key}) => key === ADDED_PURCHASE_ID);
+  const rows = [
+    ...today.map(groupRow),
+    row("Required today", [], sumLines(today.flatMap(({lines}) => lines))),
+    ...(added ? [groupRow(added), row("First order", [], sumLines(bom.lines))] : [])
+  ];
+
+  const countHeading = plan.cost && plan.cost.priceBook !== "onprem" ? "COUNT" : "VMs";
+  const hardwareHeadings = [countHeading, "vCPU", "RAM\n(GiB)", "DISK\n(GiB)"];
+  const servers = hardwareOf(plan).hosts;
   const reserve = forecast && reserveNow(forecast);
   return section(
     `Bill of materials (${managersWords(plan, catalog, traitsOf(plan.scenario).byTier)})`,
-    table,
-    hosts && `Servers required today: ${formatNumber(hosts.plan)}`,
+    formatTable(["TIER", "SPECIFICATION", ...hardwareHeadings, "UPFRONT", "MONTHLY", "AMORTIZED\nMONTHLY"], rows),
+    servers && `Servers required today: ${formatNumber(servers.plan)}`,
     reserve && wrap(reserve)
   );
 }
 
-/** Formats a whole amount, and leaves zero blank. */
-function formatAmount(amount: number): string {
+/** Formats a whole number, and leaves zero blank. */
+function formatWhole(amount: number): string {
   return amount ? formatNumber(Math.round(amount)) : "";
 }
 
-function tierRow(tier: RollUp, plan: Plan): string[] {
-  const {vcpu, memoryGiB, storageGB} = tier.bought ?? tier;
-  const count = tier.bought?.instances ?? tier.nodes;
-  const amounts = [vcpu, memoryGiB, storageGB].map((amount) => formatAmount(amount.plan));
-  return [tier.name, formatAmount(count.plan), describeSizes(tier, plan), ...amounts];
-}
-
-/** Returns the VM sizes or instance types of a tier, one per line, with their counts if there are several. */
-function describeSizes(tier: RollUp, plan: Plan): string {
-  const lines = linesWhere(plan.bill, tier.condition);
-  const ids = new Set(lines.map(({id}) => id));
-  const bought = plan.bought?.lines.filter(({lineId}) => ids.has(lineId)) ?? [];
-  const sizeOf = ({hosts, item, vcpu, memoryGiB}: BoughtLine) =>
-    hosts ? `${formatNumber(vcpu.plan)} vCPU / ${formatNumber(memoryGiB.plan)} GiB` : item;
-  const sizes = groups(bought, sizeOf).map(([size, alike], _, all) =>
-    all.length === 1 ? size : `${formatNumber(sum(alike, ({count}) => count.plan))} × ${size}`
-  );
-
-  return [
-    ...sizes,
-    tier.objectTB.plan > 0 && `${formatNumber(tier.objectTB.plan)} TB`,
-    lines.some((line) => isRunByCloud(line, plan)) && "Managed by the cloud provider",
-    plan.cost?.unpriced.some(({lineId}) => ids.has(lineId)) && "Unpriced items are not counted"
-  ]
-    .filter(Boolean)
-    .join("\n");
+/** Formats an amount that is already in the currency, and leaves zero blank. */
+function formatCost(amount: number, currency: Currency): string {
+  return amount ? formatAmount(amount, currency) : "";
 }
 
 function costSection(plan: Plan, catalog: Catalog, forecast: Forecast | undefined): string {
@@ -157,16 +148,17 @@ function closestLimitsSection(forecast: Forecast, withNotes = false): string {
   return section("Closest limits (assuming no added capacity)", table, withNotes && closestLimitsNotes(rows));
 }
 
-function detailsText(plan: Plan, catalog: Catalog, forecast: Forecast | undefined): string {
+function detailsText(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecast | undefined): string {
+  const convert = (text: string) => convertAmounts(text, bom.currency);
   const existingHosts = ownHostsOf(plan, catalog);
   return paragraphs(
     forecast && section("Forecast", wrap(fleetSentence(forecast.growth, catalog))),
     forecast && actionPlan(forecast),
-    existingHosts && section("Existing hosts", wrap(ownHostsWords(existingHosts, catalog))),
+    existingHosts && section("Existing hosts", wrap(convert(ownHostsWords(existingHosts, catalog)))),
     requirementsSection(plan),
-    optionalTiersSection(plan, catalog),
-    section("Other options", bulletList(otherOptions(plan, catalog))),
-    costBreakdownSection(plan, catalog, forecast),
+    optionalTiersSection(plan, catalog, bom.currency),
+    section("Other options", bulletList(otherOptions(plan, catalog).map(convert))),
+    costBreakdownSection(plan, bom, catalog),
     forecast && paymentsByYear(forecast),
     limitsSection(plan.limits),
     quotasSection(quotaLines(plan, catalog))
@@ -177,12 +169,12 @@ function requirementsSection(plan: Plan): string {
   const withUnit = (value: number | null | undefined, unit: string) => (value ? `${formatNumber(value)} ${unit}` : "");
   const lineRow = (line: BillLine) => [
     line.id,
-    formatAmount(line.nodes.plan || (line.instances ?? 0)),
+    formatWhole(line.nodes.plan || (line.instances ?? 0)),
     line.vcpu.plan ? formatNumber(line.vcpu.plan) : "",
     withUnit(line.memoryGiB.plan, "GiB"),
-    withUnit(line.objectTB?.plan, "TB") || withUnit(line.storageGB.plan, "GB"),
+    withUnit(line.objectTB?.plan, "TB") || withUnit(orderableDiskGiB(requiredDiskGiB(plan, line.id)), "GiB"),
     line.storageClass ?? "",
-    formatAmount(line.iops ?? 0),
+    formatWhole(line.iops ?? 0),
     withUnit(line.latencyMs, "ms")
   ];
   const rows = groups(plan.bill, ({region}) => region).flatMap(([region, lines]): TableRow[] => [
@@ -190,21 +182,20 @@ function requirementsSection(plan: Plan): string {
     ...lines.map(lineRow)
   ]);
 
-  const {vcpu, memoryGiB, storageGB, objectTB} = plan.totals;
-  const total = {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, storageGB: storageGB.plan, objectTB: objectTB.plan};
+  const {vcpu, memoryGiB} = plan.totals;
   return section(
-    "Requirements per node or pod (before rounding up to available sizes)",
+    "Requirements per node or pod (vCPU and RAM before rounding up to available sizes)",
     formatTable(["COMPONENT", "COUNT", "vCPU", "RAM", "DISK", "DISK TYPE", "MIN. IOPS", "MAX. P99 FSYNC"], rows),
-    wrap(`Total: ${formatHardware(total)}`)
+    `Total: ${formatNumber(vcpu.plan)} vCPU, ${formatNumber(memoryGiB.plan)} GiB RAM`
   );
 }
 
-function optionalTiersSection(plan: Plan, catalog: Catalog): string {
+function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency): string {
   const tiers = optionalTiers(plan, catalog);
   const rows = tiers.map(({name, added, input}) => [
     name,
     say(catalog, "added", {...added}),
-    added.month === undefined ? "" : formatUsdDelta(added.month),
+    added.month === undefined ? "" : convertAmounts(formatUsdDelta(added.month), currency),
     Object.entries(input)
       .map(([key, value]) => keepTogether(formatFlag(key as FieldKey, String(value))))
       .join(" ")
@@ -230,21 +221,22 @@ function otherOptions(plan: Plan, catalog: Catalog): string[] {
   ].flatMap((option) => option || []);
 }
 
-function costBreakdownSection(plan: Plan, catalog: Catalog, forecast: Forecast | undefined): string {
+function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catalog): string {
   const {cost} = plan;
   if (!cost) return "";
 
-  const roles = rollUpByRole(plan);
-  const rows = paidParts(plan, roles, forecast?.money).map(({name, usd}, index) => {
-    const role = roles[index];
-    const {machines, disks} = purchaseFor(plan, role ? linesWhere(plan.bill, role.condition) : []);
-    const label = name.startsWith("etcd") ? name : upperFirst(name);
-    return [label, ...usd.map((amount) => (amount ? formatUsd(amount) : "")), machines, disks];
+  const components = groups(lines, ({role, component}) => (role ? roleName(role) : component));
+  const rows = components.map(([name, own]) => {
+    const {upfront, monthly} = sumLines(own);
+    const ids = new Set(own.map(({id}) => id));
+    const required = plan.bill.filter(({id}) => ids.has(id));
+    const {machines, disks} = purchaseFor(plan, required);
+    return [name, formatCost(upfront, currency), formatCost(monthly, currency), machines, disks];
   });
 
   const notes = [
-    cost.priceBook === "onprem" && roles.length > 1 && say(catalog, "cost-shares"),
-    spreadWords(plan, catalog),
+    cost.priceBook === "onprem" && components.length > 1 && say(catalog, "cost-shares"),
+    convertAmounts(spreadWords(plan, catalog), currency),
     say(catalog, "memo-not-included", {parts: withoutPrice(cost).map(lowerFirst).join("; ")})
   ];
   return section(

@@ -1,14 +1,17 @@
 /** Formats the parts that several terminal reports share. */
 
+import {buildBom} from "../bom/bom.js";
+import {sumLines} from "../bom/groups.js";
 import type {LimitClass} from "../catalog/vocabulary.js";
-import {hasKnownHosts} from "../cost/own-hosts.js";
 import {dateText} from "../growth/dates.js";
 import type {GrowthAhead} from "../growth/growth.js";
-import {moneyRows, paidByYear} from "../growth/money.js";
+import {buildCashFlow, type Money, type MoneyRow, moneyRows} from "../growth/money.js";
 import {actionsOf, actionText} from "../growth/outlook.js";
+import {describeReserveNow, findReservedPlan} from "../growth/reserve.js";
 import {type RoomRow, roomCells} from "../growth/room.js";
+import {hardwareOf, type Plan} from "../plan/plan.js";
 import type {Status} from "../sizing/limits.js";
-import {ownNodesOf} from "../sizing/own-nodes.js";
+import {type Currency, convertAmounts, displayCurrency, formatMoney, USD} from "../text/currency.js";
 import {formatCount, formatNumber, formatUsd, upperFirst} from "../text/format.js";
 import {bulletList, formatTable, section, wrap} from "../text/terminal.js";
 
@@ -28,8 +31,16 @@ export function formatProbability(probability: number): string {
   return `${formatNumber(Number((100 * probability).toFixed(1)))}%`;
 }
 
-export function noticeList(notices: readonly {readonly code: string; readonly message: string}[]): string {
-  return bulletList(notices.map(({code, message}) => `${message} [${code}]`));
+/** Returns the currency in which a report on the forecast shows money. */
+export function currencyOf({growth}: GrowthAhead): Currency {
+  return displayCurrency(growth.scenario);
+}
+
+export function noticeList(
+  notices: readonly {readonly code: string; readonly message: string}[],
+  currency: Currency
+): string {
+  return bulletList(notices.map(({code, message}) => `${convertAmounts(message, currency)} [${code}]`));
 }
 
 /** Returns the warnings that growth adds, each with its month. Quota requests are part of the action plan instead. */
@@ -42,56 +53,62 @@ export function forecastWarnings({warnings}: GrowthAhead): {code: string; messag
 export function actionPlan(forecast: GrowthAhead): string {
   const actions = actionsOf(forecast, forecast.catalog);
   const markerWidth = `${actions.length}. `.length;
-  const steps = actions.map((action, index) =>
-    wrap(`${actionText(action, forecast.growth.today)}.`, `${index + 1}.`.padEnd(markerWidth))
-  );
+  const steps = actions.map((action, index) => {
+    const text = convertAmounts(actionText(action, forecast.growth.today), currencyOf(forecast));
+    return wrap(`${text}.`, `${index + 1}.`.padEnd(markerWidth));
+  });
   return section("Action plan", ...steps);
 }
 
-export function costTable({money, budget, catalog}: Forecast): string {
+/** Returns the headline costs in unrounded USD. Converting them before rounding gives the amounts that the site shows. */
+export function headlineCosts(money: Money): Readonly<Record<MoneyRow["id"], number>> {
+  return {start: money.atStart, month: money.eachMonth, amortized: money.amortizedMonthly, total: money.tco};
+}
+
+export function costTable(forecast: Forecast): string {
+  const {money, budget, catalog} = forecast;
   if (!money) return "";
-  const rows = moneyRows(money, catalog, budget).map(({name, usd, notes}) => [
+
+  const currency = currencyOf(forecast);
+  const rows = moneyRows(money, catalog, budget).map(({id, name, notes}) => [
     name,
-    formatUsd(usd),
-    notes.map(upperFirst).join("\n")
+    formatMoney(headlineCosts(money)[id], currency),
+    convertAmounts(notes.map(upperFirst).join("\n"), currency)
   ]);
   return formatTable(["ITEM", "AMOUNT", "NOTES"], rows);
 }
 
-export function paymentsByYear({payments}: GrowthAhead): string {
-  const years = paidByYear(payments);
+/** Formats the cash flow, and the totals that lead from all payments to the TCO. */
+export function paymentsByYear(forecast: GrowthAhead): string {
+  if (!forecast.money) return "";
+
+  const {years, totals} = buildCashFlow(forecast.payments, forecast.money);
   const headings = Object.keys(years[0] ?? {}).map((heading) => heading.toUpperCase());
-  const rows = years.map((year) =>
-    Object.values(year).map((cell) => (typeof cell === "number" ? formatUsd(cell) : cell))
+  const rows = [...years, ...totals].map((row) =>
+    Object.values(row).map((cell) => (typeof cell === "number" ? formatUsd(cell) : cell))
   );
-  return section("Payments by year", formatTable(headings, rows));
+  const isConverted = currencyOf(forecast).code !== USD.code;
+  return section(`Payments by year${isConverted ? " (USD)" : ""}`, formatTable(headings, rows));
 }
 
-interface HardwareSize {
-  readonly vcpu: number;
-  readonly memoryGiB: number;
-  readonly storageGB: number;
-  readonly objectTB: number;
-}
+/** Returns the servers of a plan that buys them, and otherwise the totals of its BOM. */
+export function describeHardware(plan: Plan, servers = hardwareOf(plan).hosts?.plan): string {
+  if (servers) return formatCount(servers, "servers");
 
-export function formatHardware({vcpu, memoryGiB, storageGB, objectTB}: HardwareSize): string {
-  const disk = `${formatNumber(Math.round(storageGB))} GB disk`;
+  const {vcpu, memoryGiB, diskGiB, objectTB} = sumLines(buildBom(plan).lines);
   const objects = objectTB > 0 ? `, ${formatNumber(objectTB)} TB object storage` : "";
-  return `${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB RAM, ${disk}${objects}`;
+  return `${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB RAM, ${formatNumber(diskGiB)} GiB disk${objects}`;
 }
 
 /**
  * Returns the "Reserve now" line: the capacity to set aside or the servers to order so that growth is covered.
  * Returns undefined if nothing is reserved for growth, as in a cloud.
  */
-export function reserveNow({purchases: [first], months, money, growth}: GrowthAhead): string | undefined {
-  const lastMonth = first?.month === 0 && first.lastsTo > 0 ? months[first.lastsTo] : undefined;
-  if (!first || !lastMonth || ownNodesOf(growth.scenario).length) return undefined;
-
-  const label = `Reserve now (covers growth to ${dateText(lastMonth.fleet.date)})`;
-  if (money?.forGrowth) return `${label}: ${formatCount(money.servers, "servers")}`;
-  if (first.reserved && !hasKnownHosts(growth.scenario)) return `${label}: ${formatHardware(first.reserved.after)}`;
-  return undefined;
+export function reserveNow(forecast: GrowthAhead): string | undefined {
+  const reserve = describeReserveNow(forecast);
+  const plan = findReservedPlan(forecast);
+  if (!reserve || !plan) return undefined;
+  return `Reserve now (covers growth to ${reserve.until}): ${describeHardware(plan, forecast.money?.servers)}`;
 }
 
 const MIN_CLOSEST_LIMITS = 5;

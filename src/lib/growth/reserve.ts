@@ -1,6 +1,8 @@
 /** Describes the hardware to reserve or order now, for pages and files that also show what is required today. */
 
+import {greatest} from "d3-array";
 import {say} from "../model/say.js";
+import type {Plan} from "../plan/plan.js";
 import {ownNodesOf} from "../sizing/own-nodes.js";
 import {dateText} from "./dates.js";
 import type {GrowthAhead} from "./growth.js";
@@ -33,4 +35,17 @@ export function describeReserveNow({purchases, months, money, catalog}: GrowthAh
     vcpu,
     memoryGiB
   };
+}
+
+/** Returns the largest plan that the first purchase or reservation covers, or `undefined` if nothing is reserved for growth. */
+export function findReservedPlan(ahead: GrowthAhead): Plan | undefined {
+  if (!describeReserveNow(ahead)) return undefined;
+
+  // Among plans of the same size, the latest has the most disk and object storage.
+  const covered = ahead.months.slice(0, (ahead.purchases[0]?.lastsTo ?? 0) + 1).reverse();
+  const size = ({bought}: Plan, key: "vcpu" | "memoryGiB") => bought?.totals[key].plan ?? 0;
+  return greatest(
+    covered.map(({plan}) => plan),
+    (a, b) => size(a, "vcpu") - size(b, "vcpu") || size(a, "memoryGiB") - size(b, "memoryGiB")
+  );
 }

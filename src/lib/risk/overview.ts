@@ -8,16 +8,19 @@ import {answerOf} from "../growth/headline.js";
 import type {GrowthMonth} from "../growth/inventory.js";
 import {findAddedPurchase, type Money} from "../growth/money.js";
 import {type Action, actionsOf} from "../growth/outlook.js";
-import {describeReserveNow, type ReserveNow} from "../growth/reserve.js";
+import {describeReserveNow, findReservedPlan, type ReserveNow} from "../growth/reserve.js";
 import {type Room, type RoomRow, roomAhead} from "../growth/room.js";
 import {quotaWords} from "../operations/own-nodes.js";
 import {canaryOffer, managedOffer, platformShare, tierRows} from "../plan/tiers.js";
+import type {Scenario} from "../scenario/fields.js";
 
 export interface Forecast extends Pick<Room, "enough" | "months" | "shortages"> {
   /** `undefined` without prices. */
   readonly money: Money | undefined;
   readonly addedPurchase: AddedPurchase | undefined;
   readonly reserve: ReserveNow | undefined;
+  /** The fleet that `reserve` covers and the server model that it is planned on, from which a page can build its BOM. */
+  readonly reservedFor: {readonly scenario: Scenario; readonly server: string | undefined} | undefined;
   readonly actions: readonly Action[];
   /** Whether the hardware is enough and until when, in a sentence or two. */
   readonly verdict: string;
@@ -27,6 +30,7 @@ export function summarizeForecast(ahead: GrowthAhead): Forecast {
   const {money, catalog} = ahead;
   const {plan} = ahead.months[0] as GrowthMonth;
   const {enough, months, shortages} = roomAhead(ahead);
+  const reserved = findReservedPlan(ahead);
   return {
     enough,
     months,
@@ -34,6 +38,7 @@ export function summarizeForecast(ahead: GrowthAhead): Forecast {
     money,
     addedPurchase: findAddedPurchase(plan, money),
     reserve: describeReserveNow(ahead),
+    reservedFor: reserved && {scenario: reserved.scenario, server: reserved.cost?.hosts[0]?.server},
     actions: actionsOf(ahead, catalog),
     verdict: [quotaWords(plan, catalog), answerOf(ahead).heading].filter(Boolean).join(" ")
   };

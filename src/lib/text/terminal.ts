@@ -17,8 +17,8 @@ const WORD_BREAK = /\n|(?<!\d) | (?!(?:[GMT]i?B|vCPU|ms)\b)/;
 const WIDE =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60\u{1f300}-\u{1faff}\u{20000}-\u{3fffd}]/gu;
 
-/** A number with an optional sign and unit, or a dash for a missing number. */
-const NUMBER = /^(?:[+−-]?\$?\d[\d,.]*(?:%| [A-Za-z/]+)?|–)$/;
+/** A number with an optional sign, currency and unit, or a dash for a missing number. */
+const NUMBER = /^(?:[+−-]?(?:\p{Sc}|\p{L}+\u00a0)?\d[\d,.]*(?:%| [A-Za-z/]+)?|–)$/u;
 
 /** Returns the number of terminal columns that a line occupies. */
 export function displayWidth(line: string): number {

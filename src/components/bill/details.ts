@@ -1,0 +1,91 @@
+/** The folded sections of the BOM page. They describe today's plan, and are rebuilt once the scenario has settled. */
+
+import * as Plot from "@observablehq/plot";
+import {sum} from "d3-array";
+import {billColumns} from "../../lib/export/bill.js";
+import type {Plan} from "../../lib/plan/plan.js";
+import {foldBill} from "../../lib/plan/roll-up.js";
+import {picked} from "../../lib/text/columns.js";
+import {formatList, formatShort} from "../../lib/text/format.js";
+import {chart, nameAxis, nameRows} from "../chart.js";
+import {deferred, el} from "../dom.js";
+import {cellsOf, number, planned, table} from "../table.js";
+
+const categoryNames = {
+  "control-plane": "Control plane",
+  "cluster-api": "Cluster API",
+  monitoring: "Metrics",
+  platform: "Platform",
+  node: "Per-node overhead"
+} as const;
+
+const UNUSED = "Unused";
+
+export function resourceUse(plan: Plan): HTMLElement {
+  return deferred(el("div", "two", el("div", "", vcpuChart(plan)), el("div", "", componentTable(plan))));
+}
+
+function vcpuChart({platform, bought}: Plan): HTMLElement {
+  const parts = platform?.parts ?? [];
+  const used = Object.entries(categoryNames).map(([id, name]) => ({
+    name,
+    vcpu: sum(parts, (part) => (part.group === id ? part.vcpu.plan : 0))
+  }));
+  const available = sum(bought?.lines ?? [], (line) => (line.managementCluster ? line.count.plan * line.vcpu.plan : 0));
+  const categories = [...used, {name: UNUSED, vcpu: Math.max(0, available - sum(used, ({vcpu}) => vcpu))}];
+
+  const names = categories.map(({name}) => name);
+  const fill = ({name}: {readonly name: string}) => (name === UNUSED ? "var(--line)" : "var(--accent)");
+  const options = (width: number): Plot.PlotOptions => ({
+    ...nameRows(width, names),
+    x: {label: null, grid: true},
+    marks: [
+      nameAxis(width),
+      Plot.barX(categories, {x: "vcpu", y: "name", fill, stroke: "var(--edge)"}),
+      Plot.text(categories, {x: "vcpu", y: "name", text: ({vcpu}) => formatShort(vcpu), dx: 4, textAnchor: "start"})
+    ]
+  });
+  const description = `${formatList(categories.map(({name, vcpu}) => `${name} ${formatShort(vcpu)} vCPU`))}.`;
+  return chart("Management cluster vCPU by category", options, description);
+}
+
+function componentTable({platform}: Plan): HTMLElement {
+  const rows = (platform?.parts ?? []).map(({id, name, group, vcpu, memoryGiB}) => ({
+    Component: name,
+    Category: categoryNames[group],
+    vCPU: planned(vcpu, `platform.parts.${id}.vcpu`, formatShort),
+    "RAM (GiB)": planned(memoryGiB.plan ? memoryGiB : undefined, `platform.parts.${id}.memoryGiB`, formatShort)
+  }));
+  return table("Requests or usage per component, summed over all management clusters", rows, {few: 6});
+}
+
+export function requirementsTable(plan: Plan): HTMLElement {
+  const columns = picked(
+    billColumns(plan),
+    "component region nodes vcpu_per_unit memory_gib_per_unit vcpu_total memory_gib_total buy disk_of_each"
+  );
+  const rows = foldBill(plan)
+    .filter(({line}) => !line.objectTB)
+    .map((row) => cellsOf(columns, row));
+  const total = {
+    Component: "Total",
+    "vCPU before rounding": planned(plan.totals.vcpu, "totals.vcpu"),
+    "RAM before rounding (GiB)": planned(plan.totals.memoryGiB, "totals.memoryGiB")
+  };
+  return deferred(table("What each component requires, and the VMs that the BOM lists for it", rows, {total}));
+}
+
+export function regionTable({management}: Plan): HTMLElement {
+  const rows = management.regions.map((region, index) => {
+    const figure = (key: "managementClusters" | "workloadClusters" | "machines") =>
+      number(region[key], `management.regions.${index}.${key}`);
+    return {
+      Region: region.name,
+      "Management clusters": figure("managementClusters"),
+      "Workload clusters": figure("workloadClusters"),
+      Machines: figure("machines"),
+      "Managed from": region.managedFrom
+    };
+  });
+  return deferred(table("Fleet by region", rows, {hideCaption: true}));
+}

@@ -1,0 +1,42 @@
+/** The BOM page's heading and lead, which state the totals of the table below them. */
+
+import {sumLines} from "../../lib/bom/groups.js";
+import {describeProblem} from "../../lib/plan/summary.js";
+import {formatAmount} from "../../lib/text/currency.js";
+import {formatCount, formatNumber} from "../../lib/text/format.js";
+import {bomsOf, mayAddPurchase} from "../bom-table.js";
+import {deferred, el} from "../dom.js";
+import type {ShownBom} from "./selection.js";
+
+/** Marks an element that shows the reserved hardware, so that it is dimmed until the forecast is current. */
+export function dimUntilCurrent(element: HTMLElement, {scope, isCurrent}: ShownBom): HTMLElement {
+  return scope === "reserve" ? deferred(element, isCurrent) : element;
+}
+
+export function bomHeading(shown: ShownBom): HTMLElement {
+  const {vms, vcpu, memoryGiB} = sumLines(bomsOf(shown.view).bom.lines);
+  const hardware = `${formatCount(vms, "VMs")}, ${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB RAM`;
+  return dimUntilCurrent(el("span", "", `${shown.label}: ${hardware}`), shown);
+}
+
+export function bomLead(shown: ShownBom): HTMLElement {
+  const {live, forecast} = shown.view;
+  const {plan, catalog, currency} = live;
+  const {upfront, monthly, amortized, objectTB} = sumLines(bomsOf(shown.view).bom.lines);
+  const money = (amount: number) => el("b", "", formatAmount(amount, currency));
+
+  const problem = describeProblem(plan, catalog);
+  const fleet = `${formatCount(plan.scenario.clusters, "clusters")} and ${formatCount(plan.scenario.machines, "machines")}`;
+  const objectStorage = objectTB ? `, with ${formatNumber(objectTB)} TB of object storage` : "";
+  const upfrontValue = mayAddPurchase(live) ? deferred(money(upfront), forecast?.input === live.input) : money(upfront);
+  const lead = el(
+    "span",
+    "",
+    problem && [el("b", "warning", problem), " "],
+    `Sized for ${fleet}${objectStorage}. `,
+    ["Upfront (CapEx): ", upfrontValue, ". "],
+    ["Monthly (OpEx): ", money(monthly), ". "],
+    ["Amortized monthly: ", money(amortized), "."]
+  );
+  return dimUntilCurrent(lead, shown);
+}

@@ -1,0 +1,25 @@
+/** Lists the servers and the networking of the first order, for a plan that buys its hardware. */
+
+import {formatMoney} from "../../lib/text/currency.js";
+import {deferred, el} from "../dom.js";
+import type {LivePlan} from "../live-plan.js";
+import {table} from "../table.js";
+import {prepareOrder} from "./downloads.js";
+
+export async function serversToOrder({plan, catalog, currency}: LivePlan): Promise<HTMLElement> {
+  const regions = plan.cost?.hosts.length;
+  if (!regions) return el("div", "");
+
+  const {orderRows} = await import("../../lib/export/order.js");
+  const ordered = orderRows(...(await prepareOrder(plan, catalog))).filter(({list}) => list === "order");
+  const rows = ordered.map(({item, specification, place, quantity, upfront}) => ({
+    Item: item,
+    Specification: specification,
+    Region: regions > 1 ? place : "",
+    Quantity: quantity,
+    Upfront: upfront ? el("span", "number", formatMoney(upfront, currency)) : ""
+  }));
+
+  const title = "Servers and networking to order";
+  return deferred(el("div", "", el("h2", "", title), table(title, rows, {hideCaption: true, few: rows.length})));
+}

@@ -1,0 +1,99 @@
+/** The Storage targets page: what each disk requires, next to the guide's targets, and the etcd settings. */
+
+import {findGuideDiskTargets, type GuideDiskTargets, listDiskTargets} from "../../lib/bom/disk-targets.js";
+import {diskSizePath, guideTargetPath} from "../../lib/bom/explain.js";
+import type {Catalog} from "../../lib/catalog/tables.js";
+import {metricLabels, roleName, type TierId} from "../../lib/catalog/vocabulary.js";
+import {infeasibleText} from "../../lib/plan/headline.js";
+import type {Plan} from "../../lib/plan/plan.js";
+import {type Target, targetPath, targetValue} from "../../lib/sizing/targets.js";
+import {formatNumber} from "../../lib/text/format.js";
+import {deferred, el} from "../dom.js";
+import type {LivePlan} from "../live-plan.js";
+import {number, table} from "../table.js";
+
+const atMost = (ms: number) => `≤ ${formatNumber(ms)} ms`;
+
+export function storageHeading({targets, scenario}: Plan): string {
+  if (scenario.managedControlPlane) return "The cloud provider manages etcd and its disks";
+
+  const type = targets.find(({metric}) => metric === "disk-class")?.value;
+  const iops = formatNumber(targetValue(targets, "iops") ?? 0);
+  const ms = formatNumber(targetValue(targets, "fsync-p99") ?? 0);
+  return `etcd requires ${type} disks with ${iops} IOPS and p99 fsync latency under ${ms} ms`;
+}
+
+/** Returns the sentences that qualify the heading: why the plan is infeasible, and the IOPS of disks that etcd shares. */
+export function storageCaveats({plan, catalog}: LivePlan): HTMLElement {
+  const problem = infeasibleText(plan, catalog);
+  const etcdIops = targetValue(plan.targets, "iops") ?? 0;
+  const sharedIops = Math.max(0, ...plan.bill.map(({hostsEtcd, iops}) => (hostsEtcd ? (iops ?? 0) : 0)));
+  const isShared = sharedIops > etcdIops && !plan.scenario.managedControlPlane;
+  return el(
+    "span",
+    "",
+    problem && [el("b", "warning", problem), " "],
+    isShared && `Disks that etcd shares with other workloads require ${formatNumber(sharedIops)} IOPS.`
+  );
+}
+
+export function diskTable({plan, catalog}: LivePlan): HTMLElement {
+  const guide = findGuideDiskTargets(plan.tier.id, catalog);
+  const scaleTier = scaleTierName(plan.tier.id, catalog);
+  const disks = listDiskTargets(plan);
+  const rows = disks.map(({line, name, tier, count, sizeGiB}) => ({
+    Tier: el("span", "", tier && el("i", `swatch tier-${tier}`), name),
+    Disks: count,
+    "Size (GiB)": number(sizeGiB, diskSizePath(line.id)),
+    Type: line.storageClass || "Any",
+    "Min. IOPS": number(line.iops, `bill.${line.id}.iops`),
+    "p99 write latency": number(line.latencyMs, `bill.${line.id}.latencyMs`, atMost),
+    [`Guide (${scaleTier})`]: line.hostsEtcd ? guideCell(guide) : "–"
+  }));
+
+  const fallback =
+    guide.scaleTier !== plan.tier.id &&
+    ` It has none for the ${scaleTier} scale tier, so the column shows those for ${scaleTierName(guide.scaleTier, catalog)}.`;
+  const hasEtcd = disks.some(({line}) => line.hostsEtcd);
+  return el(
+    "div",
+    "",
+    table("Requirements per disk", rows, {hideCaption: true, few: rows.length}),
+    hasEtcd && el("p", "footnote", "The NKP scaling guide sets disk targets only for etcd.", fallback)
+  );
+}
+
+function scaleTierName(tier: TierId, {tiers}: Catalog): string {
+  return tiers.find(({id}) => id === tier)?.label ?? tier;
+}
+
+function guideCell({iops, latency}: GuideDiskTargets): HTMLElement {
+  return el(
+    "span",
+    "",
+    number(iops?.value, guideTargetPath("iops"), (value) => `${formatNumber(value)} IOPS`),
+    ", ",
+    number(latency?.value, guideTargetPath("latency"), atMost)
+  );
+}
+
+export function etcdSettingsTable({plan, catalog}: LivePlan): HTMLElement {
+  const rows = plan.targets.map((target) => {
+    const {metric, role, value, unit, reason} = target;
+    return {
+      Setting: metric.startsWith("write-") ? `${metricLabels[metric]}: ${roleName(role)}` : metricLabels[metric],
+      Value: typeof value === "string" ? value : el("span", "", number(value, targetPath(target)), ` ${unit}`),
+      Sources: listSources(target, catalog),
+      Rationale: reason
+    };
+  });
+  return deferred(table("etcd settings and performance targets", rows, {hideCaption: true}));
+}
+
+/** Lists the published values. The unofficial guides are left out. */
+function listSources({alternatives}: Target, {sources}: Catalog): HTMLElement {
+  const published = alternatives.filter(({kind, source}) => kind !== "guide" || source === "headroom");
+  const title = (source: string) => sources.find(({id}) => id === source)?.title;
+  const items = published.map(({source, printed}) => el("div", "", `${printed} `, el("small", "", title(source))));
+  return el("div", "", items);
+}

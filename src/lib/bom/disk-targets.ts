@@ -1,0 +1,70 @@
+/** Lists the size and performance that each kind of disk requires, and the guide's etcd disk targets for comparison. */
+
+import {greatest, groups, least, sum} from "d3-array";
+import type {Setting} from "../catalog/schemas.js";
+import type {Catalog} from "../catalog/tables.js";
+import type {TierId as ScaleTierId} from "../catalog/vocabulary.js";
+import {orderableDiskGiB} from "../cost/disk-size.js";
+import type {BillLine} from "../model/bill.js";
+import type {Plan} from "../plan/plan.js";
+import {buildBom, type TierId} from "./bom.js";
+import {lineName} from "./groups.js";
+
+export interface DiskTarget {
+  /** The first of the plan's lines that have this disk. It has the disk type, IOPS and latency. */
+  readonly line: BillLine;
+  readonly name: string;
+  readonly tier: TierId | undefined;
+  readonly count: number;
+  readonly sizeGiB: number;
+}
+
+/** Returns one entry per component and disk specification. A VM's boot disk counts only if it has no data disk. */
+export function listDiskTargets(plan: Plan): DiskTarget[] {
+  const required = new Map(plan.bill.map((line) => [line.id, line]));
+  const disks = buildBom(plan).lines.flatMap((bomLine): DiskTarget[] => {
+    const line = required.get(bomLine.id);
+    const sizeGiB = orderableDiskGiB(requiredDiskGiB(plan, bomLine.id));
+    if (!line || !sizeGiB || !line.storageGB.high) return [];
+    return [{line, name: lineName(bomLine), tier: bomLine.tier, count: bomLine.quantity, sizeGiB}];
+  });
+
+  const specification = ({name, sizeGiB, line}: DiskTarget) =>
+    JSON.stringify([name, sizeGiB, line.storageClass, line.iops, line.latencyMs]);
+  return groups(disks, specification).map(([, alike]) => ({
+    ...(alike[0] as DiskTarget),
+    count: sum(alike, ({count}) => count)
+  }));
+}
+
+/** Returns the size of a line's main disk before rounding, or 0 if the line has no VMs. */
+export function requiredDiskGiB({bought}: Plan, lineId: string): number {
+  const vm = bought?.lines.find((line) => line.lineId === lineId);
+  return vm?.disk?.sizeGiB.plan ?? vm?.systemDisk?.sizeGiB ?? 0;
+}
+
+export interface GuideDiskTargets {
+  /** The scale tier whose targets apply. The guide has none above Large, so XL and Extreme use those of Large. */
+  readonly scaleTier: ScaleTierId;
+  readonly iops: Setting | undefined;
+  readonly latency: Setting | undefined;
+}
+
+const GUIDE_SOURCE = "S001";
+
+/** Returns the guide's strictest etcd disk targets for a scale tier. It has no targets for other disks. */
+export function findGuideDiskTargets(tier: ScaleTierId, {settings}: Pick<Catalog, "settings">): GuideDiskTargets {
+  const scaleTier = tier === "xl" || tier === "extreme" ? "large" : tier;
+  const rowsOf = (metric: Setting["metric"]) =>
+    settings.filter(
+      (row) =>
+        row.source === GUIDE_SOURCE &&
+        row.metric === metric &&
+        (row.scope.includes(scaleTier) || row.scope.includes("all"))
+    );
+  return {
+    scaleTier,
+    iops: greatest(rowsOf("iops"), ({value}) => value),
+    latency: least(rowsOf("fsync-p99"), ({value}) => value)
+  };
+}
