@@ -41,11 +41,11 @@ test("headroom sweep streams to standard output or a new file, and says what it 
   expect(headroom(...grid, "--out", out)).toEqual({
     status: 2,
     stdout: "",
-    stderr: [`headroom: --out ${out}: already exists: choose another name, or add --force to overwrite it`]
+    stderr: [`headroom: --out ${out}: already exists. Choose another name, or add --force to overwrite it.`]
   });
   expect(headroom("--clusters", "1..20/log50", "--shard", "1/20")).toMatchObject({
     status: 0,
-    stderr: ["headroom: --clusters 1..20/log50 has 20 different values of 50"]
+    stderr: ["headroom: --clusters 1..20/log50 has only 20 distinct values out of the 50 requested"]
   });
 });
 
@@ -90,5 +90,5 @@ test("headroom sweep leaves nothing behind when it is told to end", SLOW, async 
 
 test("headroom sweep ends with 1 where no row has a plan", SLOW, () => {
   const {status, stderr} = headroom("--clusters", "50", "--machines", "1..3");
-  expect([status, stderr]).toEqual([1, ["headroom: 3 rows without a plan: see the column error"]]);
+  expect([status, stderr]).toEqual([1, ['headroom: 3 rows could not be planned. See the "error" column.']]);
 });

@@ -30,7 +30,7 @@ test("headroom reads standard input where a flag names -, and says what is empty
   const flags = "etcd:\n  - --experimental-initial-corrupt-check=true\n";
   expect(piped(flags, "config", "--check", "-", "--etcd-version", "v3.7")).toMatchObject({
     status: 3,
-    stderr: "headroom: -: 1 wrong flag\n"
+    stderr: "headroom: -: 1 invalid flag\n"
   });
   expect(JSON.parse(piped('{"clusters": 7}', "plan", "--scenario", "-").stdout).scenario.clusters).toBe(7);
   expect(JSON.parse(piped(fioFile(fioJob()), "verify", "--fio", "-", "--format", "json").stdout).read.fio).toBe(1);
@@ -42,9 +42,9 @@ test("headroom reads standard input where a flag names -, and says what is empty
   expect(piped(classes, "plan", "--classes", "-", "--scenario", "-").stderr).toContain("can be read only once");
   expect(piped("", "config", "--check", "-")).toMatchObject({
     status: 4,
-    stderr: "headroom: -: is empty: nothing was checked\n"
+    stderr: "headroom: -: the file is empty, so nothing was checked\n"
   });
-  expect(piped("", "verify", "--objects", "-").stderr).toMatch(/^headroom: --objects -: is empty; /);
+  expect(piped("", "verify", "--objects", "-").stderr).toMatch(/^headroom: --objects -: the file is empty\. /);
 });
 
 test("headroom verify exits 0, 3 or 2, and does not read a file that is too large", () => {
@@ -59,8 +59,8 @@ test("headroom verify exits 0, 3 or 2, and does not read a file that is too larg
   expect(headroom("verify", "--clusters", "300", "--fio", good)).toMatchObject({status: 0, stderr: []});
   expect(headroom("verify", "--clusters", "300", "--fio", slow)).toMatchObject({
     status: 3,
-    stdout: expect.stringMatching(/^Not met: /),
-    stderr: [expect.stringMatching(/^headroom: missed: fdatasync, p99 is 31 ms/)]
+    stdout: expect.stringMatching(/^Failed: /),
+    stderr: [expect.stringMatching(/^headroom: targets missed: fdatasync p99 measured 31 ms/)]
   });
   expect(headroom("verify", "--fio", large)).toEqual({
     status: 2,
@@ -82,11 +82,11 @@ test("headroom config writes files once, and exits 3 where a flag of a manifest 
   expect(headroom("config", "--out", out)).toEqual({
     status: 2,
     stdout: "",
-    stderr: [`headroom: --out ${out}: is not empty: choose another, or add --force to write into it`]
+    stderr: [`headroom: --out ${out}: is not empty. Choose another directory, or add --force to write to it.`]
   });
   expect(headroom("config", "--diff", out, "--clusters", "300")).toMatchObject({
     status: 0,
-    stdout: "Nothing changes.\n"
+    stdout: "No changes.\n"
   });
   expect(headroom("config", "--diff", join(out, "none"))).toMatchObject({
     status: 2,
@@ -97,12 +97,12 @@ test("headroom config writes files once, and exits 3 where a flag of a manifest 
   expect(headroom("config", "--check", manifest)).toMatchObject({
     status: 3,
     stdout: expect.stringContaining("--watch-filter"),
-    stderr: [`headroom: ${manifest}: 1 wrong flag`]
+    stderr: [`headroom: ${manifest}: 1 invalid flag`]
   });
   writeFileSync(manifest, "kind: Deployment\n");
   expect(headroom("config", "--check", manifest)).toEqual({
     status: 4,
-    stdout: "Nothing was checked: no flag of a component that the catalogue knows was found.\n",
+    stdout: "Nothing was checked. No flags were found for any supported component.\n",
     stderr: [`headroom: ${manifest}: nothing was checked`]
   });
 });

@@ -2,6 +2,7 @@
 
 import * as Plot from "@observablehq/plot";
 import {sum} from "d3-array";
+import {roleName} from "../../lib/catalog/vocabulary.js";
 import {billColumns} from "../../lib/export/bill.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {foldBill} from "../../lib/plan/roll-up.js";
@@ -66,13 +67,13 @@ export function requirementsTable(plan: Plan): HTMLElement {
   );
   const rows = foldBill(plan)
     .filter(({line}) => !line.objectTB)
-    .map((row) => cellsOf(columns, row));
+    .map((row) => ({...cellsOf(columns, row), Component: roleName(row.line.role)}));
   const total = {
     Component: "Total",
     "vCPU before rounding": planned(plan.totals.vcpu, "totals.vcpu"),
     "RAM before rounding (GiB)": planned(plan.totals.memoryGiB, "totals.memoryGiB")
   };
-  return deferred(table("What each component requires, and the VMs that the BOM lists for it", rows, {total}));
+  return deferred(table("What each component requires today, and the VMs that the BOM lists for it", rows, {total}));
 }
 
 export function regionTable({management}: Plan): HTMLElement {

@@ -1,9 +1,10 @@
 /** The BOM page's heading and lead, which state the totals of the table below them. */
 
 import {sumLines} from "../../lib/bom/groups.js";
+import {hardwareOf} from "../../lib/plan/plan.js";
 import {describeProblem} from "../../lib/plan/summary.js";
 import {formatAmount} from "../../lib/text/currency.js";
-import {formatCount, formatNumber} from "../../lib/text/format.js";
+import {formatCount, formatNumber, lowerFirst} from "../../lib/text/format.js";
 import {bomsOf, mayAddPurchase} from "../bom-table.js";
 import {deferred, el} from "../dom.js";
 import type {ShownBom} from "./selection.js";
@@ -34,9 +35,19 @@ export function bomLead(shown: ShownBom): HTMLElement {
     "",
     problem && [el("b", "warning", problem), " "],
     `Sized for ${fleet}${objectStorage}. `,
+    describeServers(shown),
     ["Upfront (CapEx): ", upfrontValue, ". "],
     ["Monthly (OpEx): ", money(monthly), ". "],
     ["Amortized monthly: ", money(amortized), "."]
   );
   return dimUntilCurrent(lead, shown);
+}
+
+/** Returns a sentence on the servers that the upfront cost pays for, or "" if the plan buys none. */
+function describeServers({view: {live, forecast}}: ShownBom): string {
+  const servers = hardwareOf(live.plan).hosts?.plan;
+  if (!servers) return "";
+
+  const added = forecast?.input === live.input && forecast.value.addedPurchase;
+  return `Runs on ${formatCount(servers, "servers")}${added ? `, plus ${lowerFirst(added.name)}` : ""}. `;
 }

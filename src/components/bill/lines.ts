@@ -30,6 +30,7 @@ export function bomLines(shown: ShownBom): HTMLElement {
   const existingHosts = ownHostsOf(plan, catalog);
   const notes = [
     scope === "reserve" && "Monthly costs apply once the fleet has grown to this size.",
+    scope === "reserve" && "The other downloads and the folded sections describe today's fleet.",
     existingHosts && convertAmounts(ownHostsWords(existingHosts, catalog), currency),
     plan.cost && guessedPrices(plan.cost, catalog),
     grouping !== "line" && "The CSV file has the same totals, with one row per line."

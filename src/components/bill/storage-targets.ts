@@ -84,7 +84,7 @@ export function etcdSettingsTable({plan, catalog}: LivePlan): HTMLElement {
       Setting: metric.startsWith("write-") ? `${metricLabels[metric]}: ${roleName(role)}` : metricLabels[metric],
       Value: typeof value === "string" ? value : el("span", "", number(value, targetPath(target)), ` ${unit}`),
       Sources: listSources(target, catalog),
-      Rationale: reason
+      Rationale: metric === "quota-alarm" ? target.alternatives[0]?.printed : reason
     };
   });
   return deferred(table("etcd settings and performance targets", rows, {hideCaption: true}));

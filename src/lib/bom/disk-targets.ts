@@ -19,7 +19,7 @@ export interface DiskTarget {
   readonly sizeGiB: number;
 }
 
-/** Returns one entry per component and disk specification. A VM's boot disk counts only if it has no data disk. */
+/** Returns one entry per component and disk specification. Components that store no data are left out. */
 export function listDiskTargets(plan: Plan): DiskTarget[] {
   const required = new Map(plan.bill.map((line) => [line.id, line]));
   const disks = buildBom(plan).lines.flatMap((bomLine): DiskTarget[] => {

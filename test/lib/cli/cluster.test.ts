@@ -14,16 +14,16 @@ async function said(rows: readonly string[], ...flags: string[]): Promise<string
 
 test("headroom plan --cluster says what is typed otherwise, and whether the nodes are enough", async () => {
   expect(await said(lines, "--clusters", "200")).toEqual([
-    "--cluster mine.txt: Workload clusters: 140 there, 200 in this plan",
-    "--cluster mine.txt: could not be read there: use",
-    expect.stringMatching(/^etcd takes .* of its quota: see to that first[.] Your 7 nodes are /) // 70 % with 140
+    "--cluster mine.txt: Workload clusters: 140 in the snapshot, 200 in this plan",
+    "--cluster mine.txt: these sections could not be collected: resource usage from metrics-server",
+    expect.stringMatching(/^Address the etcd quota first: .* Your 7 nodes are /) // 70% with 140 clusters
   ]);
 });
 
 test("headroom plan --cluster asks for the clusters of a cluster that has none yet", async () => {
   const empty = lines.map((line) => line.replace("clusters.cluster.x-k8s.io 140", "clusters.cluster.x-k8s.io 0"));
   expect(await said(empty)).toContain(
-    "--cluster mine.txt: has no workload clusters yet: say with --clusters how many to plan"
+    "--cluster mine.txt: no workload clusters found. Set the number to plan for, such as --clusters 60."
   );
   expect((await said(empty, "--clusters", "20")).join()).not.toContain("no workload clusters");
 });

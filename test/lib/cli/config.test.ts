@@ -18,7 +18,7 @@ test("headroom config --out writes what filesFor gives, and tells each file in a
   const [readme, ...rest] = files;
   expect(calls).toEqual([["here", [readme, expect.objectContaining({path: "values.sh"}), ...rest], true]]);
   expect(over).toBe("");
-  expect(output).toContain(configHeadline(files, context));
+  expect(output.replaceAll("\n", " ")).toContain(configHeadline(files, context));
   const lines = output.split("\n");
   for (const {path} of files) expect(lines.filter((line) => line.startsWith(`${path} `))).toHaveLength(1);
 });
@@ -67,8 +67,8 @@ spec:
     headroom(`config --check a.yaml${args}`, {read: () => manifest(`registry.k8s.io/cluster-api/${image}`)});
   const old = "cluster-api-controller:v1.8.5";
   expect(await check(old)).toMatchObject({
-    output: expect.stringContaining("\nchecked: core v1.8.5, 1 flag\n"),
-    over: "a.yaml: 1 wrong flag"
+    output: expect.stringContaining("\nChecked: core v1.8.5, 1 flag\n"),
+    over: "a.yaml: 1 invalid flag"
   });
   for (const [image, args, version] of [
     [old, " --capi-version v1.14", "v1.14"],
@@ -76,11 +76,11 @@ spec:
     ["cluster-api-controller:v1.12", "", "v1.12"]
   ] as const)
     expect(await check(image, args)).toMatchObject({
-      output: `1 flag of 1 component checked: none is wrong.\n\nchecked: core ${version}, 1 flag\n`,
+      output: `Checked 1 flag in 1 component: no errors.\n\nChecked: core ${version}, 1 flag\n`,
       over: ""
     });
   expect(await check("cluster-api-controller:v0.4.8")).toMatchObject({
-    output: expect.stringContaining("not known for v0.4.8"),
+    output: expect.stringContaining("No flag data is available for"),
     over: ""
   });
 });

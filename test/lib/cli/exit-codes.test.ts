@@ -25,10 +25,10 @@ const unpriced = [
 
 test("costProblem(cost, most) says what is over, and what has no price and so may be", () => {
   expect(costProblem({month, unpriced: []}, 100)).toBeUndefined();
-  expect(costProblem({month, unpriced: []}, 99)).toBe("100 USD a month, which is more than 99 USD");
-  expect(costProblem({month, unpriced}, 99)).toBe("100 USD a month, which is more than 99 USD");
+  expect(costProblem({month, unpriced: []}, 99)).toBe("$100/month exceeds the limit of $99/month");
+  expect(costProblem({month, unpriced}, 99)).toBe("$100/month exceeds the limit of $99/month");
   expect(costProblem({month, unpriced}, 100)).toBe(
-    "not known to be within 100 USD a month, as 1 part of the bill has no price: mc1-etcd is not priced: choose larger hosts"
+    "cannot check the limit of $100/month because 1 BOM item has no price: mc1-etcd is not priced: choose larger hosts"
   );
   expect(costProblem({month, unpriced}, undefined)).toBeUndefined();
   expect(costProblem(undefined, 99)).toBeUndefined();

@@ -22,13 +22,13 @@ test("headroom grow fails on a limit that gets over within the horizon, or on a 
   const one = `${fleet} --management-clusters 1`;
   expect((await commandLine(`${one} --horizon 32 --fail-on advice`)).over).toBe("");
   expect((await commandLine(`${one} --horizon 33 --fail-on advice`)).over).toMatch(
-    /^over: prism-vms from 2029-09-01, 12,600 machines of one Prism Central; blogs name 12,500/
+    /^check failed: prism-vms from 2029-09-01: 12,600 VMs per Prism Central; the unofficial limit is 12,500/
   );
   expect((await commandLine(`${fleet} --horizon 21 --fail-on hard`)).over).toBe("");
   const sharded = await commandLine(`${fleet} --horizon 2 --layout sharded --fail-on hard`);
-  expect(sharded.over).toMatch(/^over: from \d{4}-\d\d-\d\d, sharding-capx, the Nutanix provider/);
+  expect(sharded.over).toMatch(/^check failed: from \d{4}-\d\d-\d\d: sharding-capx: the Nutanix provider/);
   expect((await commandLine(`${fleet} --horizon 21 --fail-on cost>1`)).over).toMatch(
-    /^over: cost from 2026-12-01, [\d,]+ USD a month, which is more than 1 USD$/
+    /^check failed: cost from 2026-12-01: \$[\d,]+\/month exceeds the limit of \$1\/month$/
   );
 });
 

@@ -7,12 +7,12 @@ describe("the Markdown report of compare", () => {
 
   test("ends with the failed check, with names escaped", async () => {
     const lastLine = (await outputOf(`${compare} --fail-on quota`, files)).trim().split("\n").at(-1);
-    expect(lastLine).toMatch(/^\*\*Fails\.\*\* .*azure\/vcpu/);
+    expect(lastLine).toMatch(/^\*\*Check failed:\*\* .*azure\/vcpu/);
     expect(lastLine).toContain("\\<!-- eu");
     expect(lastLine).not.toMatch(/[^\\]</);
   });
 
   test("has no failure line if the checks pass", async () => {
-    expect(await outputOf(`${compare} --fail-on hard`, files)).not.toContain("Fails");
+    expect(await outputOf(`${compare} --fail-on hard`, files)).not.toContain("Check failed");
   });
 });

@@ -31,7 +31,7 @@ const cheap = "id,likely\nonprem/server-usd,43.75\nonprem/usd-per-kwh,0.2\n";
 test("headroom --book warns of a price that is a hundred times off, and uses it; --confirm-prices says nothing", async () => {
   const {said, month} = await planned("--book b.csv", cheap);
   expect(said).toEqual([
-    "Server: 43.75 USD is 1,000 times less than Headroom's 43,750 USD; if that is right, add --confirm-prices onprem/server-usd"
+    "Server: 43.75 USD is 1,000× lower than Headroom's 43,750 USD. If the price is correct, add --confirm-prices onprem/server-usd"
   ]);
   for (const confirmed of ["onprem/server-usd", "onprem/pue,onprem/server-usd", "all"])
     expect(await planned(`--book b.csv --confirm-prices ${confirmed}`, cheap)).toEqual({said: [], month});
@@ -47,10 +47,7 @@ test("headroom --book names the sheet that it reads, and the columns that it lea
   const {said} = await planned("--book b.xlsx", "id,Who,likely\nonprem/server-usd,Ada,40000\n", [
     'the sheet "Quotes" was read'
   ]);
-  expect(said).toEqual([
-    '--book b.xlsx: the sheet "Quotes" was read',
-    '--book b.xlsx: a price book has no column "Who", left out'
-  ]);
+  expect(said).toEqual(['--book b.xlsx: the sheet "Quotes" was read', '--book b.xlsx: ignored unknown column "Who"']);
 });
 
 test("headroom --classes reads a table of a spreadsheet, in place of a list", async () => {
@@ -60,6 +57,6 @@ test("headroom --classes reads a table of a spreadsheet, in place of a list", as
   const {output} = await run(command, catalog, cliFiles({read: () => table}));
   expect(JSON.parse(output).scenario).toMatchObject({clusters: 54, machines: 36 + 18 * 20});
   await expect(run(command, catalog, cliFiles({read: () => "a,b"}))).rejects.toThrow(
-    "--classes fleet.xlsx: must name the columns name, control-plane machines and workers"
+    '--classes fleet.xlsx: must have a header row with the columns "name" and "nodes"'
   );
 });

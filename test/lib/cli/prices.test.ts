@@ -80,10 +80,14 @@ test("prices of Azure are read page by page, and become a book that the shipped 
   expect(priceOf("on-demand")).toMatchObject({usd: 0.25, asOf: "2026-12-01", allUpfront: false});
   expect(priceOf("1yr")).toMatchObject({usd: 0.15, allUpfront: true}); // 1,314 USD over 8,760 hours
   expect(asked[0]?.searchParams.get("$filter")).toContain("armRegionName eq 'westeurope'");
-  expect(said.join("\n")).toMatch(/westeurope: 2 prices, 2 differ from the book, most of all Standard_D4s_v5/);
-  expect(said.join("\n")).toContain("the book's prices are kept");
+  expect(said.join("\n")).toMatch(
+    /westeurope: 2 prices, 2 changed from the built-in price book \(largest: Standard_D4s_v5/
+  );
+  expect(said.join("\n")).toContain("The built-in prices still apply.");
   expect(stream?.to.out).toBe("book.csv");
-  expect(stream?.notes()).toEqual(["wrote 2 prices: use them with --book book.csv, or open the file on the cost page"]);
+  expect(stream?.notes()).toEqual([
+    "wrote 2 prices. Use them with --price-file book.csv, or open the file on the Cost page."
+  ]);
 });
 
 const awsColumns =
@@ -193,37 +197,37 @@ test("prices tries again what may pass, and says so", async () => {
     else response.end(JSON.stringify({Items: [azure({})], NextPageLink: null}));
   });
   const {said} = await fetched("--cloud azure --region westeurope", from);
-  expect(said.filter((line) => line.includes("trying again"))).toEqual([
-    expect.stringContaining("answers 503; trying again"),
-    expect.stringContaining("does not answer with JSON")
+  expect(said.filter((line) => line.includes("retrying"))).toEqual([
+    expect.stringContaining("returned HTTP 503; retrying"),
+    expect.stringContaining("returned invalid JSON")
   ]);
 });
 
 test("prices writes nothing where a list says no, is empty, silent or no list", async () => {
   const answers: readonly (readonly [Answer, string])[] = [
-    [(_, response) => response.writeHead(404).end(), "answers 404"],
-    [(_, response) => response.end(""), "answers with an empty page, 3 times"],
-    [(_, response) => void response.writeHead(200).write(" "), "has sent nothing for 0.3 s"],
-    [(_, response) => response.end('{"error": "moved"}'), 'answers without "Items": is it a price list?'],
-    [(_, response) => response.end('{"Items": []}'), "has no price for any machine of the book"]
+    [(_, response) => response.writeHead(404).end(), "returned HTTP 404"],
+    [(_, response) => response.end(""), "returned an empty response (3 attempts)"],
+    [(_, response) => void response.writeHead(200).write(" "), "timed out after 0.3 s without data"],
+    [(_, response) => response.end('{"error": "moved"}'), 'returned no "Items" field'],
+    [(_, response) => response.end('{"Items": []}'), "has no prices for the instance types in the price book"]
   ];
   for (const [answer, problem] of answers)
     await expect(fetched("--cloud azure --region westeurope", await listAt(answer))).rejects.toThrow(problem);
 });
 
 test.each([
-  ["", "--cloud must be one of aws, gcp, azure; see --help"],
-  ["--cloud azure", "--region must name a region"],
-  ["--cloud gcp --region us-east1", "--key-file must name a file"],
-  ["--cloud aws --region us-east-1 --from ftp://x", "--from must be an address"],
-  ["--cloud aws --region us-east-1 --force", "--force needs --out; see --help"],
-  ["--cloud aws --region us-east-1 --clusters 3", "--clusters does not work with prices"]
+  ["", '--cloud must be one of aws, gcp, azure. See "headroom prices --help".'],
+  ["--cloud azure", "--region must list one or more regions"],
+  ["--cloud gcp --region us-east1", "--cloud gcp requires --key-file"],
+  ["--cloud aws --region us-east-1 --from ftp://x", "--from must be a URL"],
+  ["--cloud aws --region us-east-1 --force", "--force requires --out"],
+  ["--cloud aws --region us-east-1 --clusters 3", "--clusters cannot be used with prices"]
 ])("headroom prices %s names what is missing or wrong", async (flags, problem) => {
   await expect(commandLine(`prices ${flags}`)).rejects.toThrow(problem);
 });
 
 test("prices refuses a region that the book has no disks for", async () => {
   await expect(fetched("--cloud azure --region moon", "http://127.0.0.1:9")).rejects.toThrow(
-    /--region must be among eastus, .*got "moon"/
+    /--region must be a region with built-in disk prices \(eastus, .*got "moon"/
   );
 });

@@ -11,11 +11,23 @@ import {catalog} from "../../library.js";
 const three = {provider: "azure", priceBook: "onprem", clusters: 3, machines: 18} as const;
 
 test.each<[ScenarioInput, over: string, said: RegExp]>([
-  [three, "over: azure/vcpu (Ask Azure for 108 vCPU)", /checked\. Not checked: azure\/family-vcpu \(108 vCPU/],
-  [{...three, quota: {"azure/vcpu": 107}}, "over: azure/vcpu (Ask Azure for 108 vCPU (you have 107))", /Not checked/],
-  [{...three, quota: {"azure/vcpu": 108, "azure/family-vcpu": 108}}, "", /^\d+ quotas checked\.$/],
-  [{...three, ownNodes: {workloadClusters: 3}}, "", /Not checked: azure\/vcpu \(108 vCPU needed: say with --quota/],
-  [{provider: "metal3"}, "", /^No quota of metal3 was checked\.$/]
+  [
+    three,
+    "check failed: azure/vcpu (Ask Azure for a quota of 108 vCPU)",
+    /quotas\. Not checked: azure\/family-vcpu \(requires 108 vCPU/
+  ],
+  [
+    {...three, quota: {"azure/vcpu": 107}},
+    "check failed: azure/vcpu (Ask Azure for a quota of 108 vCPU (currently 107))",
+    /Not checked/
+  ],
+  [{...three, quota: {"azure/vcpu": 108, "azure/family-vcpu": 108}}, "", /^Checked \d+ quotas\.$/],
+  [
+    {...three, ownNodes: {workloadClusters: 3}},
+    "",
+    /Not checked: azure\/vcpu \(requires 108 vCPU; pass your quota with --quota/
+  ],
+  [{provider: "metal3"}, "", /^No metal3 quotas were checked\.$/]
 ])("--fail-on quota of %j says what is over, and what it could not check", (input, over, words) => {
   const said: string[] = [];
   const call = {command: {failOn: {quota: true}}, files: {say: (line: string) => said.push(line)}} as const;
@@ -27,7 +39,7 @@ test.each(["--quota azure/cores:350", "--quota aws/vcpu:350", "--quota-each azur
   "plan --provider azure %s is refused, with the names that there are",
   async (flags) => {
     const command = parseArguments(`plan --provider azure ${flags}`.split(" "));
-    const refusal = `${flags.split(" ")[0]} must name quotas that are counted for azure (azure/vcpu, `;
+    const refusal = `${flags.split(" ")[0]} must name a quota that Headroom tracks for azure (azure/vcpu, `;
     await expect(run(command, catalog, cliFiles())).rejects.toThrow(refusal);
   }
 );

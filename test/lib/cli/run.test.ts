@@ -1,8 +1,9 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {formatPriceBook} from "../../../src/lib/cost/own-prices.js";
 import {riskOf} from "../../../src/lib/risk/risk.js";
 import {fieldKeys, flagOf} from "../../../src/lib/scenario/fields.js";
+import {standardFlag} from "../../../src/lib/scenario/flag-names.js";
 import {outputOf} from "../../cli-files.js";
 import {helpText} from "../../help.js";
 import {priceBook} from "../../library.js";
@@ -35,8 +36,10 @@ test("parseArguments(args) reads numbers, choices, versions and lists as people 
     format: "csv",
     failOn: {limit: "hard", usdPerMonth: 50_000}
   });
-  expect(() => input("--fail-on", "cost>1,500")).toThrow('--fail-on must be written as 1500 or 1.5, got "1,500"');
-  expect(() => input("--prices", "onprem/support-rate:10")).toThrow("write 0.1 or 10%");
+  expect(() => input("--fail-on", "cost>1,500")).toThrow(
+    '--fail-on must be written as 1500 or 1.5 to avoid ambiguity, got "1,500"'
+  );
+  expect(() => input("--prices", "onprem/support-rate:10")).toThrow("use 0.1 or 10%");
   expect(parseArguments(["grow", "--clusters-percent", "20%"])).toMatchObject({input: {clustersPercent: 20}});
   expect(parseArguments(["risk", "--uncertain", "input/clusters=1,250~1,300~1,400", "--draws", "1,000"])).toMatchObject(
     {
@@ -53,7 +56,7 @@ test("headroom plan takes every field as a flag, and flags win over a file", asy
     })
   ).scenario;
   expect(scenario).toMatchObject({clusters: 40, machines: 800, layout: "regional", rttMs: 0.5, edition: "pro"});
-  for (const key of fieldKeys) expect(helpText()).toContain(`--${flagOf(key)} `);
+  for (const key of fieldKeys) expect(helpText()).toContain(`--${standardFlag(flagOf(key))} `);
 });
 
 test("headroom plan of a saved plan with other clusters has the machines that follow from them", async () => {
@@ -65,9 +68,7 @@ test("headroom plan of a saved plan with other clusters has the machines that fo
 test("headroom plan prices the plan by the book of the scenario, or by one's own", async () => {
   const onAws = JSON.parse(await outputOf("plan --clusters 60 --price-book aws --commitment 3yr"));
   expect(onAws.cost).toMatchObject({currency: "USD", priceBook: "aws", commitment: "3yr", ownBook: ""});
-  expect(await outputOf("plan --clusters 60 --format table")).toMatch(
-    /^This plan costs ([\d,]+ USD at the start and )?[\d,]+ USD a month on your own hardware/m
-  );
+  expect(await outputOf("plan --clusters 60 --format table")).toMatch(/^The 3-year TCO is \$[\d,]+ on-premises/m);
   const book = formatPriceBook(await priceBook("onprem"));
   const dearer = book.replace(/^(onprem\/server-usd,.*?,)30000,35000,52500,/m, "$130000,50000,52500,");
   expect(dearer).not.toBe(book);
@@ -84,20 +85,20 @@ test("headroom plan prices the plan by the book of the scenario, or by one's own
 
 test("headroom refuses a price that no book has, and leaves one of a file to a notice", async () => {
   await expect(outputOf("plan --prices onprem/server-uds:1")).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: --prices must name prices of the book onprem, as the cost page lists them, got "onprem/server-uds"]`
+    `[Error: --prices must use price IDs from the onprem price book (listed on the Cost page), got "onprem/server-uds"]`
   );
   await expect(outputOf("plan --prices onprem/server-usd:1 --price-book aws")).rejects.toThrow(
-    /prices of the book aws/
+    /from the aws price book/
   );
   await expect(outputOf("serve --prices onprem/server-uds:1")).rejects.toThrow(/server-uds/);
   const files = {"a.json": '{"prices": {"onprem/server-uds": 1}}', "b.json": '{"priceBook": "aws"}'};
   const {notices} = JSON.parse(await outputOf("plan --scenario a.json", files));
   expect(notices.map(({code}: {code: string}) => code)).toContain("unknown-price");
-  expect(await outputOf("compare a.json b.json --prices onprem/server-usd:1", files)).toMatch(/^a\.json/);
+  expect(await outputOf("compare a.json b.json --prices onprem/server-usd:1", files)).toMatch(/^A: a\.json/);
   await expect(outputOf("compare a.json b.json --prices onprem/server-uds:1", files)).rejects.toThrow(
-    /of a price book/
+    /from a price book/
   );
-  await expect(outputOf("sweep --clusters 1,2 --prices onprem/server-uds:1")).rejects.toThrow(/of a price book/);
+  await expect(outputOf("sweep --clusters 1,2 --prices onprem/server-uds:1")).rejects.toThrow(/from a price book/);
   await expect(outputOf("sweep --clusters 1,2 --scenario a.json --job 2 --image a", files)).rejects.toThrow(
     /server-uds/
   );
@@ -112,4 +113,18 @@ test("headroom explain --format json has the formula and its numbers on every le
     []
   );
   expect(told.substituted).toBe(told.terms.map(({value}: {value: number}) => value).join(" + "));
+});
+
+describe("headroom serve", () => {
+  const address = "http://127.0.0.1:3000/";
+  const serve = (flags: string) => outputOf(`serve ${flags}`, {"empty.json": "{}"}, {serve: async () => address});
+
+  test("prints the bare address without scenario flags", async () => {
+    expect(await serve("--port 3000")).toBe(`${address}\n`);
+  });
+
+  test("adds the scenario to the address, even if it has only defaults", async () => {
+    expect(await serve("--clusters 300")).toContain(`${address}?clusters=300&`);
+    expect(await serve("--scenario empty.json")).toContain(`${address}?`);
+  });
 });

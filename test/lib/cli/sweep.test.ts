@@ -14,8 +14,8 @@ const sweep = (args: string, files: Record<string, string> = {}) => commandLine(
 
 test("headroom sweep says which points were equal and how many rows have no plan", async () => {
   expect((await sweep("--clusters 1..20/log50 --machines 10")).notes).toEqual([
-    "--clusters 1..20/log50 has 20 different values of 50",
-    "10 rows without a plan: see the column error"
+    "--clusters 1..20/log50 has only 20 distinct values out of the 50 requested",
+    '10 rows could not be planned. See the "error" column.'
   ]);
   expect((await sweep("--clusters 5,6")).notes).toEqual([]);
 });
@@ -28,7 +28,7 @@ test("headroom sweep prices with a book of one's own", async () => {
     await sweep("--clusters 60,70 --format ndjson")
   ].map(({lines}) => lines.map((line) => JSON.parse(line).usd_month));
   for (const [index, usd] of (own ?? []).entries()) expect(usd).toBeGreaterThan(shipped?.[index]);
-  const refusal = "--book is for one price book: leave out the list of --price-book; see --help";
+  const refusal = "--book cannot be combined with multiple --price-book values";
   await expect(sweep("--price-book onprem,aws --book mine.csv")).rejects.toThrow(refusal);
 });
 

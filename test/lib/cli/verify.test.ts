@@ -32,10 +32,10 @@ test("headroom verify reads all results of one file or of several, and says how 
   const fleet = "verify --clusters 300 --basis guide";
   for (const given of ["--fio nodes.json", "--fio slow.json --fio good.json", "--fio=good.json --fio=slow.json"]) {
     const {output, over} = await headroom(`${fleet} ${given}`);
-    expect(over).toMatch(/^missed: fdatasync, p99 is 31 ms/);
-    expect(output).toContain("\n\nRead: 2 results of fio, of which the worst counts.\n\n");
+    expect(over).toMatch(/^targets missed: fdatasync p99 measured 31 ms/);
+    expect(output).toContain("\n\nInputs: 2 fio results. The worst result is used.\n\n");
   }
-  expect((await headroom(`${fleet} --fio slow.json --fio good.json`)).output).toContain("The worst of 2: slow.json");
+  expect((await headroom(`${fleet} --fio slow.json --fio good.json`)).output).toContain("slow.json");
   const machine = (name: string) => ({...machineObject, metadata: {name, namespace: "a"}});
   files["a.list"] = JSON.stringify({kind: "List", items: [machine("1"), machine("2")]});
   files["b.list"] = JSON.stringify({kind: "List", items: [machine("2"), machine("3")]});
@@ -45,7 +45,7 @@ test("headroom verify reads all results of one file or of several, and says how 
     prometheus: {kinds: [{kind: "Machine", count: 3}]}
   });
   expect((await headroom(`${fleet} --objects a.list --objects b.list`)).output).toContain(
-    "Read: 2 lists of objects; 1 object listed again, counted once."
+    "Inputs: 2 object lists. 1 object was listed more than once and counted only once."
   );
 });
 
@@ -55,7 +55,7 @@ test("headroom verify ends with 4 where every answer is an error, empty, or of n
     files["nothing.json"] = JSON.stringify({"etcd-size": answer, "fsync-p99": answer});
     const {output, over, exitCode} = await headroom("verify --prometheus nothing.json");
     expect([over, exitCode]).toEqual(["nothing was checked", 4]);
-    expect(output).toMatch(/^Nothing was measured/);
+    expect(output).toMatch(/^The plan has no targets or hard limits for the measured metrics/);
   }
 });
 
@@ -78,8 +78,8 @@ test("headroom verify holds etcd's size against the quota that it really has", a
   expect((await headroom("verify --clusters 1500 --basis guide --prometheus planned.json")).over).toBe("");
   const {over, output} = await headroom("verify --clusters 1500 --basis guide --prometheus real.json");
   // 75 % of 2 GiB are 1,610.6 MB
-  expect(over).toBe("missed: etcd holds 2,200 MB; it should hold at most 1,611, 75 % of your quota of 2 GiB");
-  expect(output).toContain("75 % of your quota of 2 GiB");
+  expect(over).toBe("targets missed: the etcd database is 2,200 MB; the limit is 1,611 MB (75% of your 2 GiB quota)");
+  expect(output).toContain("75% of your 2 GiB quota");
 });
 
 test("headroom verify holds measured memory on the machines that the price book sells for the plan", async () => {
@@ -92,7 +92,7 @@ test("headroom verify holds measured memory on the machines that the price book 
     );
     const machine = priced.bought?.lines.find(({lineId}) => lineId === "mc1-control-plane")?.memoryGiB.plan ?? 0;
     expect(machine).toBeGreaterThan(0);
-    expect(over).toContain(`it should use at most ${formatShort(Math.round(0.6 * machine))} at the planned node size`);
+    expect(over).toContain(`the limit is ${formatShort(Math.round(0.6 * machine))} GiB at the planned node size`);
   }
 });
 
@@ -101,19 +101,20 @@ test("headroom verify --cluster holds etcd against the smallest quota of its mem
   const members = lines.flatMap((line) => (line.startsWith("etcd") ? [raised, "etcd", raised] : line));
   files["cluster.txt"] = written(members).replace("1.5e+09", "1.8e+09");
   const {output, over} = await headroom("verify --cluster cluster.txt");
-  expect(over).toBe("missed: etcd holds 1,800 MB; it should hold at most 1,611, 75 % of your quota of 2 GiB");
-  expect(output).toMatch(/^etcd takes 84 % of its quota/);
-  expect(output).toContain("Read: the file of a cluster.");
-  expect(output).not.toMatch(/6,442|<= 6 GiB|Beyond what is advised|not measured|was not asked/);
+  expect(over).toBe("targets missed: the etcd database is 1,800 MB; the limit is 1,611 MB (75% of your 2 GiB quota)");
+  expect(output).toMatch(/^Address the etcd quota first: the database is at 84% of it/);
+  expect(output).toContain("Inputs: cluster snapshot.");
+  expect(output).not.toMatch(/6,442|<= 6 GiB|Above recommended levels|not measured|not queried/);
 });
 
 test("headroom verify --cluster says where it has no quota to hold etcd against", async () => {
   files["managed.txt"] = written(lines.map((line) => (line.startsWith("etcd") ? "unread etcd" : line)));
-  expect((await headroom("verify --cluster managed.txt")).output).toContain("as your quota was not read");
+  const {output} = await headroom("verify --cluster managed.txt");
+  expect(output.replace(/\s+/g, " ")).toContain("your actual quota is unknown");
 });
 
 test("headroom verify --print fio warns of a running etcd, and prints the command alone", async () => {
   const {output, said} = await headroom("verify --print fio");
-  expect(said).toEqual([expect.stringMatching(/^Never run this where etcd runs.*--print promql$/)]);
+  expect(said).toEqual([expect.stringMatching(/^Do not run this test on a live etcd node.*--print promql$/)]);
   expect(output).toMatch(/^fio /);
 });

@@ -1,6 +1,7 @@
 import {expect, test} from "vitest";
 import {type Compared, compare, compareAll} from "../../../src/lib/compare/compare.js";
-import {answer, changeMarkdown, compareRecords, compareText} from "../../../src/lib/export/compare.js";
+import {answer, changeMarkdown, compareRecords} from "../../../src/lib/export/compare.js";
+import {compareReport} from "../../../src/lib/export/compare-text.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog, pricedCatalog} from "../../library.js";
@@ -93,7 +94,7 @@ test("a comparison says what is paid at the start, wherever it is read", async (
   expect(answer(compared, catalog)).toMatch(
     /^committed costs least, with .* spread .* committed has 5 nodes and costs 9,992 USD at the start and 189 USD a month\./
   );
-  expect(compareText(compared)).toMatch(/total +Paid at the start, USD +0 +9,992 +\+9,992 +58,800 /);
+  expect(compareReport(compared)).toMatch(/^Upfront \(CapEx\) +\$0 +\$9,992 +\$58,800 +\+\$9,992 /m);
   expect(changeMarkdown(compared, catalog)).toContain(
     "| Paid at the start, USD | 0 | 9,992 (+9,992) | 58,800 (+58,800) |"
   );
@@ -102,8 +103,8 @@ test("a comparison says what is paid at the start, wherever it is read", async (
 });
 
 test("a comparison tells hosts, which are bought, from the virtual machines that they carry", async () => {
-  const text = compareText(await paidInThreeWays());
-  expect(text).toMatch(/total +Hosts bought +4 +\+4$/m);
-  expect(text).toMatch(/total +Virtual machines +5 +5 +5$/m);
+  const text = compareReport(await paidInThreeWays());
+  expect(text).toMatch(/^New servers +4 +\+4$/m);
+  expect(text).toMatch(/^VMs +5 +5 +5$/m);
   expect(text).not.toMatch(/machines bought/i);
 });

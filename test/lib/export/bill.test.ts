@@ -6,14 +6,13 @@ import {orderXlsx} from "../../../src/lib/export/cost-xlsx.js";
 import {billCsv} from "../../../src/lib/export/plan.js";
 import {growthOf} from "../../../src/lib/growth/growth.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {unfoldBill} from "../../../src/lib/plan/roll-up.js";
-import {column, textOf} from "../../../src/lib/text/columns.js";
+import {column} from "../../../src/lib/text/columns.js";
 import {operations, pricedCatalog} from "../../library.js";
 
-test("a column that a page adds to the bill is in its CSV, after those that were there, in its workbook and in its text", async () => {
+test("a custom column is appended to the detailed BOM and to the workbook", async () => {
   const catalog = await pricedCatalog("aws");
   const planned = plan({clusters: 60, priceBook: "aws", horizon: 1}, catalog);
-  const watts = column({title: "Power (W)", short: "watts"}, ({line}: BillRow) => line.vcpu && line.vcpu.plan * 101);
+  const watts = column({title: "Power (W)"}, ({line}: BillRow) => line.vcpu && line.vcpu.plan * 101);
   const columns = {...billColumns(planned), watts};
   const expected = planned.bill.map(({vcpu}) => vcpu.plan * 101);
 
@@ -25,6 +24,4 @@ test("a column that a page adds to the bill is in its CSV, after those that were
   const workbook = await orderXlsx("", columns, planned, catalog, operations.orders, ahead);
   const xml = Object.values(unzipSync(new Uint8Array(await workbook.arrayBuffer()))).map((part) => strFromU8(part));
   for (const cell of [">Power (W)<", `<v>${expected[0]}</v>`]) expect(xml.join("")).toContain(cell);
-
-  expect(textOf(columns, unfoldBill(planned))).toMatch(new RegExp(`watts\\n.* ${expected[0]}\\n`));
 });

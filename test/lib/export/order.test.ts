@@ -1,14 +1,16 @@
-import {sum} from "d3";
+import {csvParse, sum} from "d3";
 import fc from "fast-check";
 import {strFromU8, unzipSync} from "fflate";
+import {readSheet} from "read-excel-file/node";
 import {describe, expect, test} from "vitest";
 import {billColumns} from "../../../src/lib/export/bill.js";
 import {orderXlsx, quoteXlsx} from "../../../src/lib/export/cost-xlsx.js";
-import {orderRows} from "../../../src/lib/export/order.js";
+import {orderCsv, orderRows} from "../../../src/lib/export/order.js";
 import {addMonths} from "../../../src/lib/growth/dates.js";
 import {growthOf} from "../../../src/lib/growth/growth.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
 import {operations} from "../../library.js";
 import {catalogs as books} from "../../priced.js";
@@ -75,7 +77,7 @@ describe("a Hetzner plan that needs a volume only at its high bound", () => {
 
 test("orderRows(plan) tells an own figure as one, whatever it is called", () => {
   const rows = orderRows(...orderOf({clusters: 20, ownCosts: {support: 300}, oneTimeCosts: {installation: 4_000}}));
-  expect(rows.filter(({specification}) => specification === "your own figure")).toMatchObject([
+  expect(rows.filter(({specification}) => specification === "cost that you entered")).toMatchObject([
     {unit: "month", eachMonth: 300, upfront: 0, list: "other"},
     {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"}
   ]);
@@ -88,7 +90,7 @@ test("a vendor finds servers with all that a quote needs, their network, and not
   const [server, ...others] = rows.filter(({list}) => list === "order");
   const servers = server?.quantity ?? 0;
   expect(server?.specification).toMatch(
-    /64 cores \(AMD EPYC.*256 GiB.*two power supplies.*five years of support in the price/
+    /64-core CPU \(AMD EPYC.*256 GiB.*dual power supplies.*5 years of support included/
   );
   expect(others.map(({item, quantity, unitUpfront}) => [item, quantity, unitUpfront])).toEqual([
     ["Network card", servers, undefined],
@@ -97,14 +99,14 @@ test("a vendor finds servers with all that a quote needs, their network, and not
     ["Hypervisor", servers, undefined]
   ]);
   const elsewhere = rows.filter(({list}) => list === "other");
-  expect(elsewhere.map(({item}) => item)).toEqual(expect.arrayContaining(["Electricity", "Space"]));
+  expect(elsewhere.map(({item}) => item)).toEqual(expect.arrayContaining(["Electricity", "Rack space"]));
   expect(elsewhere.at(-1)?.specification).toMatch(/switches and cables; Hypervisor.*; Racks/);
 });
 
 test("a server of one's own is ordered with what was entered, and with support of its own", () => {
   const prices = {"onprem/cores": 32, "onprem/memory-gib": 1_024, "onprem/server-usd": 20_000};
   const [server, support] = orderRows(...orderOf({...metal, prices}));
-  expect(server?.specification).toMatch(/^32 cores, 1,024 GiB of memory.*support for 60 months/);
+  expect(server?.specification).toMatch(/^32 cores, 1,024 GiB RAM.*60 months of support/);
   expect(support).toMatchObject({item: "Support", list: "order", unitEachMonth: expect.closeTo(2_000 / 12, 2)});
 });
 
@@ -113,7 +115,7 @@ test("servers are ordered three months before they are needed, later ones too; m
   const rows = orderRows(...order);
   expect(rows[0]).toMatchObject({orderBy: TODAY, neededBy: "2027-03-21"});
   expect(orderRows(...order, "2027-09-15")[0]).toMatchObject({orderBy: "2027-06-15", neededBy: "2027-09-15"});
-  const later = rows.filter(({list, orderBy = ""}) => list === "later" && orderBy > TODAY);
+  const later = rows.filter(({list, item, orderBy = ""}) => list === "later" && /server/.test(item) && orderBy > TODAY);
   expect(later.length).toBeGreaterThan(0);
   for (const {orderBy = "", neededBy} of later) expect(addMonths(orderBy, 3)).toBe(neededBy);
   expect(orderRows(...orderOf({clusters: 60, provider: "aws"}))[0]).toMatchObject({orderBy: TODAY, neededBy: TODAY});
@@ -153,7 +155,9 @@ test("hosts that are missing at the start are ordered, and are what is paid then
 
 test("every later purchase of the years has its row, with what it costs", () => {
   const order = orderOf({...metal, to: 1_500, by: "2028-12-01"});
-  const said = orderRows(...order).map(({specification = ""}) => /some ([\d,]+) USD at once/.exec(specification)?.[1]);
+  const said = orderRows(...order).map(
+    ({specification = ""}) => /one-time cost of about \$([\d,]+)/.exec(specification)?.[1]
+  );
   expect(sum(said, (usd) => Number(usd?.replaceAll(",", "")))).toBe(order[3].money?.later);
   expect(order[3].money?.later).toBeGreaterThan(0);
 });
@@ -186,4 +190,72 @@ test("a vendor's workbook has the quantities and no price", async () => {
     new RegExp(`r="C2"[^>]*><v>${order[3].money?.servers}<`)
   );
   expect(strFromU8(large["xl/sharedStrings.xml"] ?? new Uint8Array())).not.toContain("for growth");
+});
+
+describe("tiers and disk targets", () => {
+  const LATENCY = "Max. p99 write latency (ms)";
+  const xl = orderOf(openingScenario, 36);
+  const parse = (order: typeof xl) => csvParse(orderCsv(...order).slice(1));
+
+  test("the order list appends them to its released columns", () => {
+    expect(parse(xl).columns).toEqual([
+      "Item",
+      "Specification",
+      "Quantity",
+      "Unit",
+      "Unit price a month (USD)",
+      "Sum a month (USD)",
+      "Unit price at the start (USD)",
+      "Paid at the start (USD)",
+      "Place",
+      "Needed by",
+      "Order by",
+      "Paid each month (USD)",
+      "List",
+      "Tier",
+      LATENCY
+    ]);
+  });
+
+  test("VMs of the same size stay separate if their tiers differ", () => {
+    const specification = "4 vCPU, 16 GiB RAM, 100 GiB disk, on existing hosts";
+    const alike = parse(xl).filter((row) => row.Place === "us-west" && row.Specification === specification);
+
+    // Two management clusters with three control plane nodes each, and the fleet controller's two workers.
+    expect(alike.map(({Tier, Quantity}) => [Tier, Quantity])).toEqual([
+      ["Control plane", "6"],
+      ["Fleet controller", "2"]
+    ]);
+  });
+
+  test("the vendor workbook has etcd's latency target", async () => {
+    const [headings = [], ...rows] = await readSheet(Buffer.from(await (await quoteXlsx(...xl)).arrayBuffer()));
+    const etcd = rows.filter((row) => row.at(-2) === "Dedicated etcd");
+
+    expect(headings.slice(-2)).toEqual(["Tier", LATENCY]);
+    // The etcd FAQ requires a p99 WAL fsync latency below 10 ms. There is one row per region.
+    expect(etcd.map((row) => row.at(-1))).toEqual([10, 10, 10]);
+  });
+
+  test("in a cloud, the latency target is on the volume and not on the instance", () => {
+    const rows = parse(orderOf({clusters: 300, provider: "aws", etcdNodes: "own"}));
+    const etcd = rows.filter(({Tier}) => Tier === "Dedicated etcd");
+
+    expect(etcd.map((row) => [row.Unit, row[LATENCY]])).toEqual([
+      ["machines", ""],
+      ["disks", "10"]
+    ]);
+  });
+
+  test("every disk has an orderable size", () => {
+    const sizes = [...orderCsv(...xl).matchAll(/([\d,]+) GiB (?:of )?disk/g)].map(([, size]) => size);
+
+    expect(sizes.length).toBeGreaterThan(10);
+    expect(sizes.filter((size) => !size?.endsWith("0"))).toEqual([]);
+  });
+
+  test("management clusters that are added later are on the list", () => {
+    const later = parse(xl).filter(({List}) => List === "later");
+    expect(later.map(({Item}) => Item)).toContainEqual(expect.stringContaining("Add 3 management clusters"));
+  });
 });

@@ -1,0 +1,61 @@
+import {sum} from "d3";
+import {describe, expect, test} from "vitest";
+import {buildBom} from "../../../src/lib/bom/bom.js";
+import {orderableDiskGiB} from "../../../src/lib/cost/disk-size.js";
+import {bomScenarios, planOf} from "./plans.js";
+
+describe.each(bomScenarios)("buildBom() for %s", (_, input) => {
+  const plan = planOf(input);
+  const {lines} = buildBom(plan);
+  const [rate = 1] = Object.values(input.currency ?? {});
+
+  test("has the VMs that the plan buys", () => {
+    const {instances, vcpu, memoryGiB} = plan.bought?.totals ?? {};
+    expect(sum(lines, (line) => line.quantity)).toBe(instances?.plan);
+    expect(sum(lines, (line) => line.quantity * line.vcpu)).toBe(vcpu?.plan);
+    expect(sum(lines, (line) => line.quantity * line.memoryGiB)).toBe(memoryGiB?.plan);
+  });
+
+  test("has at least the disk space that the plan requires", () => {
+    const bytes = sum(lines, (line) => line.quantity * line.diskGiB) * 2 ** 30;
+    expect(Math.ceil(bytes / 1e9)).toBeGreaterThanOrEqual(plan.bought?.totals.storageGB.plan ?? Number.NaN);
+  });
+
+  test.each([
+    ["upfront", "upfront"],
+    ["monthly", "eachMonth"],
+    ["amortized", "month"]
+  ] as const)("has whole %s costs that add up to the plan's", (key, costKey) => {
+    expect(lines.filter((line) => !Number.isInteger(line[key]) || line[key] < 0)).toEqual([]);
+    expect(sum(lines, (line) => line[key])).toBe(Math.round((plan.cost?.[costKey].plan ?? 0) * rate));
+  });
+});
+
+describe("buildBom()", () => {
+  test("adds a purchase for growth as an upfront cost without hardware", () => {
+    const plan = planOf({clusters: 60, currency: {EUR: 0.9}});
+    const {lines} = buildBom(plan, {addedPurchase: {name: "2 servers for growth", usd: 29_400}});
+
+    expect(lines.at(-1)).toMatchObject({item: "2 servers for growth", quantity: 0, upfront: 26_460, monthly: 0});
+  });
+
+  test("lists a managed control plane as a service without VMs or disk targets", () => {
+    const {lines} = buildBom(planOf({clusters: 60, provider: "aws", managedControlPlane: true}));
+    const controlPlane = lines.find(({tier}) => tier === "control-plane");
+
+    expect(controlPlane).toMatchObject({item: "Managed service", quantity: 0, diskGiB: 0, iops: undefined});
+  });
+});
+
+describe("orderableDiskGiB()", () => {
+  test.each([
+    [0, 0],
+    [47, 50],
+    [94, 100],
+    [100, 100],
+    [128, 128],
+    [423, 430]
+  ])("orders %i GiB as %i GiB", (required, ordered) => {
+    expect(orderableDiskGiB(required)).toBe(ordered);
+  });
+});

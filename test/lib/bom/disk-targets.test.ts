@@ -1,0 +1,38 @@
+import {describe, expect, test} from "vitest";
+import {findGuideDiskTargets, listDiskTargets} from "../../../src/lib/bom/disk-targets.js";
+import {diskSizePath, explainWithBom, guideTargetPath} from "../../../src/lib/bom/explain.js";
+import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {onprem} from "../../priced.js";
+import {planOf} from "./plans.js";
+
+const xl = planOf(openingScenario);
+
+describe("findGuideDiskTargets()", () => {
+  // Source: the guide's "etcd Configuration" of each tier, and the 25 ms of its "Scale Testing Checklist".
+  test.each([
+    ["small", 1_000, 25],
+    ["medium", 3_000, 25],
+    ["large", 5_000, 5],
+    ["xl", 5_000, 5],
+    ["extreme", 5_000, 5]
+  ] as const)("%s requires %i IOPS and %i ms", (tier, iops, latencyMs) => {
+    expect(findGuideDiskTargets(tier, onprem)).toMatchObject({iops: {value: iops}, latency: {value: latencyMs}});
+  });
+
+  test("a target is explained by its source", () => {
+    expect(explainWithBom(xl, onprem, guideTargetPath("iops"))).toMatchObject({value: 5_000, source: "S001"});
+  });
+});
+
+describe("listDiskTargets()", () => {
+  const disks = listDiskTargets(xl);
+
+  test("merges the identical disks of all management clusters", () => {
+    // Six management clusters have three etcd members each. 50 GB is 46.6 GiB.
+    expect(disks.filter(({tier}) => tier === "etcd")).toMatchObject([{count: 18, sizeGiB: 50}]);
+  });
+
+  test("each size has an explanation with the same value", () => {
+    for (const {line, sizeGiB} of disks) expect(explainWithBom(xl, onprem, diskSizePath(line.id)).value).toBe(sizeGiB);
+  });
+});

@@ -1,0 +1,55 @@
+import {sum} from "d3";
+import {describe, expect, test} from "vitest";
+import {buildBom} from "../../../src/lib/bom/bom.js";
+import {describeSizes, describeSpecification, groupBom, sumLines} from "../../../src/lib/bom/groups.js";
+import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {bomScenarios, planOf} from "./plans.js";
+
+describe.each(bomScenarios)("groupBom() for %s", (_, input) => {
+  const bom = buildBom(planOf(input));
+
+  test.each(["tier", "region", "line"] as const)("by %s has each line once and adds up to the totals", (by) => {
+    const groups = groupBom(bom, by);
+    const total = sumLines(bom.lines);
+
+    expect(groups.flatMap(({lines}) => lines.map(({id}) => id)).sort()).toEqual(bom.lines.map(({id}) => id).sort());
+    for (const key of ["vms", "vcpu", "memoryGiB", "diskGiB", "objectTB", "upfront", "monthly", "amortized"] as const)
+      expect(sum(groups, (group) => group[key])).toBeCloseTo(total[key], 6);
+  });
+});
+
+describe("groupBom()", () => {
+  const bom = buildBom(planOf(openingScenario));
+
+  test("lists the regions in their order, and the global tier last", () => {
+    expect(groupBom(bom, "region").map(({name}) => name)).toEqual(["us-west", "us-east", "eu", "Global tier"]);
+  });
+
+  test("gives a group the strictest disk targets of its lines", () => {
+    const [line] = bom.lines;
+    const targets = [
+      {iops: 100, latencyMs: 5},
+      {iops: 900, latencyMs: 20},
+      {iops: undefined, latencyMs: undefined}
+    ];
+    const lines = line ? targets.map((target) => ({...line, ...target})) : [];
+
+    expect(groupBom({...bom, lines}, "tier")).toMatchObject([{iops: 900, latencyMs: 5}]);
+  });
+});
+
+describe("descriptions", () => {
+  const [first] = buildBom(planOf({clusters: 60})).lines;
+  const line = {...(first as NonNullable<typeof first>), quantity: 3, vcpu: 4, memoryGiB: 16, diskGiB: 100};
+
+  test("describeSizes() counts the VMs of each size", () => {
+    expect(describeSizes([line, {...line, item: "m6a.xlarge"}, line])).toEqual([
+      "6 × 4 vCPU, 16 GiB",
+      "3 × m6a.xlarge"
+    ]);
+  });
+
+  test("describeSpecification() includes the disk of one VM", () => {
+    expect(describeSpecification(line)).toBe("4 vCPU, 16 GiB, 100 GiB disk");
+  });
+});

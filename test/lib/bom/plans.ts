@@ -1,0 +1,27 @@
+import {plan} from "../../../src/lib/plan/plan.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
+import {catalogs} from "../../priced.js";
+
+export const catalogOf = (input: ScenarioInput) => catalogs[bookOfScenario(input)];
+export const planOf = (input: ScenarioInput) => plan(input, catalogOf(input));
+
+const twoRegions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5}));
+
+/** Scenarios that cover each kind of BOM line, and display currencies with small and large rates. */
+export const bomScenarios: readonly [name: string, input: ScenarioInput][] = Object.entries<ScenarioInput>({
+  "XL on existing hosts": openingScenario,
+  "XL sized by the guide": {...openingScenario, basis: "guide"},
+  "new servers in JPY": {...openingScenario, provider: "metal3", currency: {JPY: 151.37}},
+  "committed AWS in EUR": {
+    clusters: 900,
+    provider: "aws",
+    regions: twoRegions,
+    commitment: "3yr",
+    currency: {EUR: 0.92}
+  },
+  "AKS in CHF": {clusters: 200, provider: "azure", managedControlPlane: true, currency: {CHF: 0.88}},
+  "Hetzner in GBP": {clusters: 15, provider: "hetzner", centraliseMetrics: true, currency: {GBP: 0.79}},
+  "custom costs": {clusters: 300, ownCosts: {licences: 100.4}, oneTimeCosts: {installation: 4_000.6}}
+});

@@ -1,0 +1,47 @@
+import {csvParse, sum} from "d3";
+import {describe, expect, test} from "vitest";
+import {buildBom} from "../../../src/lib/bom/bom.js";
+import {bomCsv} from "../../../src/lib/export/bom.js";
+import {bomScenarios, planOf} from "../bom/plans.js";
+
+const parse = (csv: string) => csvParse(csv.slice(1));
+
+describe.each(bomScenarios)("bomCsv() for %s", (_, input) => {
+  const plan = planOf(input);
+  const rows = parse(bomCsv(buildBom(plan)));
+  const total = (column: string) => sum(rows, (row) => Number(row[column]));
+  const [[code, rate] = ["USD", 1]] = Object.entries(input.currency ?? {});
+
+  test("adds up to the plan's hardware", () => {
+    const {instances, vcpu, memoryGiB} = plan.bought?.totals ?? {};
+    expect(["Quantity", "Total vCPU", "Total RAM (GiB)"].map(total)).toEqual(
+      [instances, vcpu, memoryGiB].map((amount) => amount?.plan)
+    );
+  });
+
+  test("ends with the costs in their standard order, which add up to the plan's", () => {
+    const headings = ["Upfront", "Monthly", "Amortized monthly"].map((name) => `${name} (${code})`);
+    const {upfront, eachMonth, month} = plan.cost ?? {};
+
+    expect(rows.columns.slice(-3)).toEqual(headings);
+    expect(headings.map(total)).toEqual([upfront, eachMonth, month].map((usd) => Math.round((usd?.plan ?? 0) * rate)));
+  });
+
+  test("has no prose: every row has a tier, and only numbers after its item", () => {
+    const numeric = rows.columns.slice(rows.columns.indexOf("Quantity"));
+    for (const row of rows) {
+      expect(row.Tier).not.toBe("");
+      expect(row[`Monthly (${code})`]).not.toBe("");
+      for (const column of numeric) expect(row[column]).toMatch(/^(\d+(\.\d{1,2})?)?$/);
+    }
+  });
+});
+
+describe("bomCsv()", () => {
+  test.each(["=1+1", "+1+1", "-1+1", "@SUM(A1)"])("keeps a spreadsheet from evaluating the region %s", (name) => {
+    const {lines, currency} = buildBom(planOf({clusters: 60}));
+    const [row] = parse(bomCsv({currency, lines: lines.map((line) => ({...line, region: name}))}));
+
+    expect(row?.Region).toBe(`'${name}`);
+  });
+});
