@@ -145,22 +145,33 @@ function costOnlyLine(id: string, name: string, usd: Costs): BomLine {
   };
 }
 
-/** Rounds the tiers to the total first and then the lines to their tier, so that a tier costs the same in every table. */
-function roundCosts(lines: readonly BomLine[], rate: number): BomLine[] {
-  const rounded = lines.map((line) => ({...line}));
-  const tiers = [...group(rounded, ({tier, id}) => tier ?? id).values()];
+type MutableLine = {-readonly [Key in keyof BomLine]: BomLine[Key]};
 
-  for (const key of costKeys) {
-    const amounts = tiers.map((tier) => tier.map((line) => line[key] * rate));
-    const total = Math.round(Number(sum(lines, (line) => line[key]).toFixed(2)) * rate);
-    const tierTotals = inWholeUsd(
-      amounts.map((tier) => sum(tier)),
-      total
-    );
-    for (const [index, tier] of tiers.entries()) {
-      const whole = inWholeUsd(amounts[index] ?? [], tierTotals[index]);
-      for (const [position, line] of tier.entries()) line[key] = whole[position] ?? 0;
-    }
-  }
+/** Converts the costs from USD and rounds them, so that each column adds up to its rounded total. */
+function roundCosts(lines: readonly BomLine[], rate: number): BomLine[] {
+  const rounded: MutableLine[] = lines.map((line) => ({...line}));
+  const totalOf = (key: CostKey) => Math.round(Number(sum(lines, (line) => line[key]).toFixed(2)) * rate);
+  const withoutAmortization = new Set(rounded.filter(({monthly, amortized}) => monthly === amortized));
+
+  roundColumn(rounded, "upfront", rate, totalOf("upfront"));
+  roundColumn(rounded, "monthly", rate, totalOf("monthly"));
+
+  // A line with nothing to amortize shows the same amount in both columns.
+  for (const line of withoutAmortization) line.amortized = line.monthly;
+  const others = rounded.filter((line) => !withoutAmortization.has(line));
+  roundColumn(others, "amortized", rate, totalOf("amortized") - sum(withoutAmortization, ({monthly}) => monthly));
   return rounded;
+}
+
+/** Rounds the tiers to the total first and then the lines to their tier, so that a tier costs the same in every table. */
+function roundColumn(lines: readonly MutableLine[], key: CostKey, rate: number, total: number): void {
+  const tiers = [...group(lines, ({tier, id}) => tier ?? id).values()];
+  const amounts = tiers.map((tier) => tier.map((line) => line[key] * rate));
+  const exactTotals = amounts.map((tier) => sum(tier));
+  const tierTotals = inWholeUsd(exactTotals, total);
+
+  for (const [index, tier] of tiers.entries()) {
+    const whole = inWholeUsd(amounts[index] ?? [], tierTotals[index]);
+    for (const [position, line] of tier.entries()) line[key] = whole[position] ?? 0;
+  }
 }

@@ -39,6 +39,15 @@ describe("buildBom()", () => {
     expect(lines.at(-1)).toMatchObject({item: "2 servers for growth", quantity: 0, upfront: 26_460, monthly: 0});
   });
 
+  test("shows the same monthly and amortized cost for a line with nothing to amortize", () => {
+    const regions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5}));
+    const input = {clusters: 300, provider: "aws", managedControlPlane: true, commitment: "3yr", regions} as const;
+    const unpaidUpfront = buildBom(planOf(input)).lines.filter(({upfront}) => upfront === 0);
+
+    expect(unpaidUpfront.length).toBeGreaterThan(1);
+    expect(unpaidUpfront.map(({amortized}) => amortized)).toEqual(unpaidUpfront.map(({monthly}) => monthly));
+  });
+
   test("lists a managed control plane as a service without VMs or disk targets", () => {
     const {lines} = buildBom(planOf({clusters: 60, provider: "aws", managedControlPlane: true}));
     const controlPlane = lines.find(({tier}) => tier === "control-plane");

@@ -115,7 +115,8 @@ test("servers are ordered three months before they are needed, later ones too; m
   const rows = orderRows(...order);
   expect(rows[0]).toMatchObject({orderBy: TODAY, neededBy: "2027-03-21"});
   expect(orderRows(...order, "2027-09-15")[0]).toMatchObject({orderBy: "2027-06-15", neededBy: "2027-09-15"});
-  const later = rows.filter(({list, item, orderBy = ""}) => list === "later" && /server/.test(item) && orderBy > TODAY);
+  const purchases = rows.filter(({list, item}) => list === "later" && !item.includes("management cluster"));
+  const later = purchases.filter(({orderBy = ""}) => orderBy > TODAY);
   expect(later.length).toBeGreaterThan(0);
   for (const {orderBy = "", neededBy} of later) expect(addMonths(orderBy, 3)).toBe(neededBy);
   expect(orderRows(...orderOf({clusters: 60, provider: "aws"}))[0]).toMatchObject({orderBy: TODAY, neededBy: TODAY});
