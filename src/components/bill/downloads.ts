@@ -1,7 +1,6 @@
 /** The BOM page's export button, and the menu of its other files. The code for those files is loaded on demand. */
 
-import {FileAttachment} from "observablehq:stdlib";
-import type {Catalog, Operations} from "../../lib/catalog/tables.js";
+import type {Catalog} from "../../lib/catalog/tables.js";
 import {billColumns} from "../../lib/export/bill.js";
 import {bomCsv} from "../../lib/export/bom.js";
 import type {Plan} from "../../lib/plan/plan.js";
@@ -12,10 +11,9 @@ import {budgetOf, exportForecastOf} from "../draws.js";
 import {download} from "../explain.js";
 import {fileName, menu, save} from "../files.js";
 import {bomOf, type LivePlan} from "../live-plan.js";
+import {loadOrderTexts} from "../order-texts.js";
 import {today} from "../today.js";
 import {planReserved, type ShownBom} from "./selection.js";
-
-const orderTexts = FileAttachment("../../data/orders.json");
 
 export function exportButton({scope, today: live}: ShownBom): HTMLElement {
   return button("Export BOM (CSV)", () => (scope === "reserve" ? exportReservedBom(live) : exportBom(live)), "primary");
@@ -62,7 +60,7 @@ type OrderArguments = Parameters<typeof import("../../lib/export/order.js").orde
 /** Returns the arguments of the functions that write an order list. */
 export async function prepareOrder(plan: Plan, catalog: Catalog, budget?: number): Promise<OrderArguments> {
   const {growthOf} = await import("../../lib/growth/growth.js");
-  const texts = (await orderTexts.json()) as Operations["orders"];
+  const texts = await loadOrderTexts();
   return [plan, catalog, texts, Object.assign(growthOf(plan.scenario, catalog, today()), {budget})];
 }
 

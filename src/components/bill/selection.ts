@@ -1,6 +1,5 @@
 /** Holds what the BOM page shows: the hardware required today or the hardware to reserve now, and how its rows are grouped. */
 
-import {Generators} from "observablehq:stdlib";
 import type {Grouping} from "../../lib/bom/groups.js";
 import {withServer} from "../../lib/cost/servers.js";
 import {once} from "../../lib/model/once.js";
@@ -8,6 +7,7 @@ import {plan} from "../../lib/plan/plan.js";
 import type {Forecast} from "../../lib/risk/overview.js";
 import type {BomView} from "../bom-table.js";
 import type {Background, LivePlan} from "../live-plan.js";
+import {observeScenario} from "../scenario.js";
 
 export type Scope = "today" | "reserve";
 
@@ -20,10 +20,9 @@ let selection: Selection = {scope: "today", grouping: "line"};
 let notifyPage: ((selection: Selection) => void) | undefined;
 
 export function followSelection(): AsyncGenerator<Selection> {
-  return Generators.observe((notify) => {
+  return observeScenario((_, notify) => {
     notifyPage = notify;
     notify(selection);
-    return () => {};
   });
 }
 
