@@ -1,7 +1,8 @@
+import {readFileSync} from "node:fs";
 import {csvParse, sum} from "d3";
 import type {Locator} from "playwright-core";
 import {expect, inject, test} from "vitest";
-import {formatLink} from "../../src/lib/scenario/link.js";
+import {formatLink, parseLink} from "../../src/lib/scenario/link.js";
 import {VERSION} from "../../src/lib/scenario/released.js";
 import {catalog} from "../library.js";
 import {schemaProblems} from "../plan-schema.js";
@@ -32,6 +33,7 @@ test.each(scenarios)("the detailed BOM of %s matches the table line by line", as
   const csv = await downloadOf(page, "Detailed BOM (CSV)");
   const rows = csvParse(csv.slice(1));
   const shown = await tableRows(page.locator("#lines table"));
+  const permalink = `${inject("site")}pages/bill${formatLink(parseLink(`${query}&v=${VERSION}`, catalog).input, catalog)}`;
 
   expect(csv.startsWith("\ufeff")).toBe(true);
   expect(csv.replaceAll("\r\n", "")).not.toContain("\n");
@@ -44,7 +46,7 @@ test.each(scenarios)("the detailed BOM of %s matches the table line by line", as
     expect(toNumber(cells["RAM (GiB)"])).toBe(Number(row.bought_memory_gib));
     expect(Math.abs(toNumber(cells.Monthly) - Number(row.usd_each_month))).toBeLessThan(2);
     expect(Math.abs(toNumber(cells.Upfront) - Number(row.usd_at_start))).toBeLessThan(2);
-    expect(row.permalink).toBe(`${page.url()}&v=${VERSION}`);
+    expect(row.permalink).toBe(permalink);
   }
 });
 
@@ -104,7 +106,7 @@ test.each([
 });
 
 test("the servers to order add up to the upfront cost, including those for growth", async () => {
-  const {page} = await visit("pages/bill?clusters=1800&machines=45000&provider=metal3&centraliseMetrics=true");
+  const {page} = await visit("pages/bill?clusters=2400&provider=metal3&centraliseMetrics=true&to=4000");
   await page.locator("#servers").getByText("Server for growth").waitFor();
   await page
     .locator("#lines")
@@ -124,7 +126,10 @@ test("the servers to order add up to the upfront cost, including those for growt
 
 test("the Excel files download", async () => {
   const {page, problems} = await visit("pages/bill?clusters=60");
-  for (const name of ["Order list (Excel)", "Request for quote (Excel)"])
-    expect(await downloadOf(page, name)).toMatch(/^PK/);
+  await page.getByText("Other downloads").click();
+  for (const name of ["Order list (Excel)", "Request for quote (Excel)"]) {
+    const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", {name}).click()]);
+    expect(readFileSync(await file.path(), "latin1")).toMatch(/^PK/);
+  }
   expect(problems).toEqual([]);
 });
