@@ -6,6 +6,7 @@
 import {group, sum} from "d3-array";
 import {type Role, tierGroups} from "../catalog/vocabulary.js";
 import {inWholeUsd} from "../cost/cost.js";
+import {diskPerVmGiB} from "../cost/disk-size.js";
 import type {BoughtLine} from "../cost/hardware.js";
 import type {BillLine} from "../model/bill.js";
 import {isRunByCloud, type Plan} from "../plan/plan.js";
@@ -88,12 +89,17 @@ export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
 
 const tierByRole = new Map(tierGroups.flatMap(({id, roles}) => roles.map((role): [Role, TierId] => [role, id])));
 
+/** Returns the name of the tier that a role belongs to. */
+export function tierNameOfRole(role: Role): string {
+  const tier = tierByRole.get(role);
+  return tier ? tierName(tier) : role;
+}
+
 export function tierName(tier: TierId): string {
   return tierGroups.find(({id}) => id === tier)?.name ?? tier;
 }
 
 function describeLine(line: BillLine, bought: BoughtLine | undefined, plan: Plan): Omit<BomLine, CostKey> {
-  const disks = [bought?.disk?.sizeGiB.plan ?? 0, bought?.systemDisk?.sizeGiB ?? 0];
   const hasTargets = !isRunByCloud(line, plan);
   return {
     id: line.id,
@@ -106,7 +112,7 @@ function describeLine(line: BillLine, bought: BoughtLine | undefined, plan: Plan
     quantity: bought?.count.plan ?? 0,
     vcpu: bought?.vcpu.plan ?? 0,
     memoryGiB: bought?.memoryGiB.plan ?? 0,
-    diskGiB: sum(disks, orderableDiskGiB),
+    diskGiB: bought ? diskPerVmGiB(bought) : 0,
     objectTB: Math.round(10 * (line.objectTB?.plan ?? 0)) / 10,
     iops: (hasTargets && line.iops) || undefined,
     latencyMs: (hasTargets && line.latencyMs) || undefined
@@ -117,13 +123,6 @@ function itemOf(line: BillLine, bought: BoughtLine | undefined, plan: Plan): str
   if (bought) return bought.hosts ? "VM" : bought.item;
   if (line.objectTB) return "Object storage";
   return isRunByCloud(line, plan) ? "Managed service" : "Not priced";
-}
-
-export const DISK_STEP_GIB = 10;
-
-/** Rounds a disk up to a size that people order: a multiple of 10 GiB, or a power of two, which some clouds sell as a fixed size. */
-export function orderableDiskGiB(sizeGiB: number): number {
-  return Number.isInteger(Math.log2(sizeGiB)) ? sizeGiB : DISK_STEP_GIB * Math.ceil(sizeGiB / DISK_STEP_GIB);
 }
 
 function costOnlyLine(id: string, name: string, usd: Costs): BomLine {
@@ -146,22 +145,33 @@ function costOnlyLine(id: string, name: string, usd: Costs): BomLine {
   };
 }
 
-/** Rounds the tiers to the total first and then the lines to their tier, so that a tier costs the same in every table. */
-function roundCosts(lines: readonly BomLine[], rate: number): BomLine[] {
-  const rounded = lines.map((line) => ({...line}));
-  const tiers = [...group(rounded, ({tier, id}) => tier ?? id).values()];
+type MutableLine = {-readonly [Key in keyof BomLine]: BomLine[Key]};
 
-  for (const key of costKeys) {
-    const amounts = tiers.map((tier) => tier.map((line) => line[key] * rate));
-    const total = Math.round(Number(sum(lines, (line) => line[key]).toFixed(2)) * rate);
-    const tierTotals = inWholeUsd(
-      amounts.map((tier) => sum(tier)),
-      total
-    );
-    for (const [index, tier] of tiers.entries()) {
-      const whole = inWholeUsd(amounts[index] ?? [], tierTotals[index]);
-      for (const [position, line] of tier.entries()) line[key] = whole[position] ?? 0;
-    }
-  }
+/** Converts the costs from USD and rounds them, so that each column adds up to its rounded total. */
+function roundCosts(lines: readonly BomLine[], rate: number): BomLine[] {
+  const rounded: MutableLine[] = lines.map((line) => ({...line}));
+  const totalOf = (key: CostKey) => Math.round(Number(sum(lines, (line) => line[key]).toFixed(2)) * rate);
+  const withoutAmortization = new Set(rounded.filter(({monthly, amortized}) => monthly === amortized));
+
+  roundColumn(rounded, "upfront", rate, totalOf("upfront"));
+  roundColumn(rounded, "monthly", rate, totalOf("monthly"));
+
+  // A line with nothing to amortize shows the same amount in both columns.
+  for (const line of withoutAmortization) line.amortized = line.monthly;
+  const others = rounded.filter((line) => !withoutAmortization.has(line));
+  roundColumn(others, "amortized", rate, totalOf("amortized") - sum(withoutAmortization, ({monthly}) => monthly));
   return rounded;
+}
+
+/** Rounds the tiers to the total first and then the lines to their tier, so that a tier costs the same in every table. */
+function roundColumn(lines: readonly MutableLine[], key: CostKey, rate: number, total: number): void {
+  const tiers = [...group(lines, ({tier, id}) => tier ?? id).values()];
+  const amounts = tiers.map((tier) => tier.map((line) => line[key] * rate));
+  const exactTotals = amounts.map((tier) => sum(tier));
+  const tierTotals = inWholeUsd(exactTotals, total);
+
+  for (const [index, tier] of tiers.entries()) {
+    const whole = inWholeUsd(amounts[index] ?? [], tierTotals[index]);
+    for (const [position, line] of tier.entries()) line[key] = whole[position] ?? 0;
+  }
 }
