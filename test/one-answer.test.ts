@@ -13,7 +13,7 @@ import {scenario, withServices} from "./scenarios.js";
 import {tries} from "./tries.js";
 
 const today = new Date("2026-12-22");
-const fleets = [withServices, ...fc.sample(scenario, {numRuns: tries(40), seed: 31})];
+const fleets = [withServices, ...fc.sample(scenario, {numRuns: tries(40, 4), seed: 31})];
 
 test("first page, layouts, memo, order list, bill and JSON have the same cost, to the cent", () => {
   for (const input of fleets) {

@@ -26,7 +26,7 @@ import {codeOf, declarationFinder, declaredRules} from "./inventory.js";
 
 const {SEED = 20_261_201} = process.env;
 const seed = Number(SEED);
-const scenarios = tries(160);
+const scenarios = tries(160, 24);
 const findings = nothingFound();
 const check = textChecker(findings);
 const books = Object.fromEntries(

@@ -78,7 +78,7 @@ test("one-time costs are paid once at the start, whatever is renewed later, and 
 test("files, memo and terminal have the same three figures, which add up to the cent and in whole USD, for any fleet", async () => {
   const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0));
   const books = await pricedCatalogs();
-  for (const input of [...fleets, ...fc.sample(scenario, {numRuns: tries(12), seed: 48})]) {
+  for (const input of [...fleets, ...fc.sample(scenario, {numRuns: tries(12, 2), seed: 48})]) {
     const priced = books[bookOfScenario(input)];
     const planned = plan({...input, horizon: 14}, priced);
     const decided = memo([{letter: "a", name: "", plan: planned, catalog: priced}], priced, new Date(TODAY));

@@ -265,7 +265,7 @@ test("any scenario has an answer, steps and rows of whole numbers, the smallest 
       for (const {used, capacity, later} of rows) expect([used, capacity, later].every(Number.isFinite)).toBe(true);
       expect(rows[0]?.clusters).toBe(enough);
     }),
-    {numRuns: tries(60), endOnFailure: true}
+    {numRuns: tries(60, 10), endOnFailure: true}
   );
 }, 600_000);
 
