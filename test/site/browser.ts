@@ -83,9 +83,10 @@ function goneWith(page: Page): (request: Request) => boolean {
 
 /** A link of a scenario that names its version, as the page itself writes it: of others it says what older ones meant. */
 function ofToday(path: string): string {
-  const [page = "", query = ""] = path.split("?");
+  const [address = "", hash] = path.split("#");
+  const [page = "", query = ""] = address.split("?");
   const isScenario = /(^|&)(clusters|machines|classes|basis)=/.test(query) && !/(^|&)(v|[a-e])=/.test(query);
-  return isScenario ? `${page}?${query}&v=${VERSION}` : path;
+  return isScenario ? `${page}?${query}&v=${VERSION}${hash ? `#${hash}` : ""}` : path;
 }
 
 /** Opens every part of a page that is folded away below its answer, and waits until it is filled. */
@@ -101,10 +102,11 @@ export async function openAll(page: Page, selector: string): Promise<void> {
   await frame(page);
 }
 
-/** The text of a file of the page, which may stand under the button "Download". */
+/** Clicks a download button, which may be in a Download menu, and returns the text of the file. */
 export async function downloadOf(page: Page, name: string): Promise<string> {
-  await openAll(page, ".downloads");
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", {name}).click()]);
+  const button = page.getByRole("button", {name}).first();
+  if (!(await button.isVisible())) await openAll(page, "#observablehq-main .downloads");
+  const [file] = await Promise.all([page.waitForEvent("download"), button.click()]);
   return readFileSync(await file.path(), "utf8");
 }
 
@@ -121,15 +123,36 @@ export async function showAll(within: Page | Locator): Promise<void> {
   while (await more.count()) await more.first().click();
 }
 
-/** Opens the drawer with the inputs that are not in the row. */
-export async function openDrawer(page: Page): Promise<void> {
-  const more = page.getByRole("button", {name: /^More/});
-  if ((await more.getAttribute("aria-expanded")) !== "true") await more.click();
+/** Opens the Settings drawer, and unfolds the given groups. */
+export async function openDrawer(page: Page, ...groups: readonly string[]): Promise<void> {
+  const toggle = page.getByRole("button", {name: "Settings", exact: true});
+  if ((await toggle.getAttribute("aria-expanded")) !== "true") await toggle.click();
+  await page.locator(".drawer .common").waitFor();
+  for (const group of groups) await openAll(page, `.drawer details:has(> summary:text-is("${group}"))`);
 }
 
-/** Goes to a page by its name in the menu, and by its tab where it shares that name. */
+/** Chooses a command from the File menu. */
+export async function chooseFromFileMenu(page: Page, command: string): Promise<void> {
+  const header = page.getByRole("navigation", {name: "Pages"});
+  await header.getByText("File", {exact: true}).click();
+  await header.getByRole("button", {name: command, exact: true}).click();
+}
+
+/** Types into a text box and leaves it. */
+export async function enter(page: Page, name: string, text: string): Promise<void> {
+  await page.getByRole("textbox", {name, exact: true}).fill(text);
+  await page.keyboard.press("Tab");
+}
+
+/** Returns the settings in the page's address, without the version, the default sizing method and the page's own parameters. */
+export function settingsInAddress(page: Page): Record<string, string> {
+  const parameters = [...new URL(page.url()).searchParams];
+  return Object.fromEntries(parameters.filter(([name, value]) => !name.includes(".") && value !== "demand"));
+}
+
+/** Goes to a page through its link in the header, and then through its tab if it shares that link with another page. */
 export async function goTo(page: Page, title: string): Promise<void> {
-  const {menu = ""} = sitePages.find((one) => one.title === title) ?? {};
+  const {menu = title} = sitePages.find((one) => one.title === title) ?? {};
   await page.getByRole("navigation", {name: "Pages"}).getByRole("link", {name: menu, exact: true}).click();
   await settled(page);
   const tab = page.getByRole("navigation", {name: menu}).getByRole("link", {name: title, exact: true});
@@ -144,9 +167,15 @@ export async function headlineOf(page: Page): Promise<string> {
   return parts.filter(Boolean).join(" ").replaceAll("\u00a0", " ").replaceAll("\u2011", "-");
 }
 
-/** Whether the title of an explanation is about a number as a cell shows it: with three digits, or USD and minutes in whole ones. */
+/** Whether an explanation's title is about the number in a cell, which may be rounded to three digits or to whole units. */
 export function isAbout(title: string, text: string): boolean {
-  const exact = Number(title.split(" ")[1]?.replaceAll(",", ""));
-  if (title.startsWith(`Why ${text}`) || formatShort(exact) === text) return true;
-  return / USD| min\b/.test(title) && formatNumber(Math.round(exact)) === text;
+  const exact = Number(
+    title
+      .replace(/^Why \$?/, "")
+      .match(/^[\d,.]+/)?.[0]
+      .replaceAll(",", "")
+  );
+  const shown = text.replace(/^\$/, "");
+  if (title.startsWith(`Why ${text}`) || formatShort(exact) === shown) return true;
+  return /\$| min\b/.test(title) && formatNumber(Math.round(exact)) === shown;
 }

@@ -18,6 +18,16 @@ export async function untilStill(page: Page): Promise<void> {
   await expect.poll(isStill, {timeout: 60_000, interval: APART_MS}).toBe(true);
 }
 
+/** Waits until no visible figure is dimmed, which means that every result from the workers is current. */
+export async function untilCurrent(page: Page): Promise<void> {
+  await frame(page);
+  await page.waitForFunction(
+    () => ![...document.querySelectorAll("[aria-busy=true]")].some((element) => element.checkVisibility()),
+    undefined,
+    {timeout: 60_000}
+  );
+}
+
 /** Presses keys one after the other, each once the page has painted what the one before it changed. */
 export async function pressEach(page: Page, keys: readonly string[]): Promise<void> {
   for (const key of keys) {
