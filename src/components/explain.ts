@@ -6,7 +6,8 @@ import {explain} from "../lib/plan/explain.js";
 import type {Plan} from "../lib/plan/plan.js";
 import {fieldNamed, fields} from "../lib/scenario/fields.js";
 import {formatLink, pageParametersOf, withPageParameters} from "../lib/scenario/link.js";
-import {formatQuantity, upperFirst} from "../lib/text/format.js";
+import {convertAmounts, displayCurrency} from "../lib/text/currency.js";
+import {formatExact, formatQuantity, upperFirst} from "../lib/text/format.js";
 import {messageOf} from "../lib/text/parse.js";
 import {fileName, save} from "./files.js";
 
@@ -88,11 +89,16 @@ function render(): void {
   if (!by) return;
   try {
     const found = by.explain(by.plan, by.catalog, path);
-    title.textContent = `Why ${formatQuantity(found.value, found.unit)}?`;
+    const currency = displayCurrency(by.plan.scenario);
+    const inUsd = formatQuantity(found.value, found.unit);
+    const converted = convertAmounts(inUsd, currency);
+    const conversion = `Prices are in USD: ${inUsd} at ${formatExact(currency.rate)} ${currency.code} per USD.`;
+    title.textContent = `Why ${converted}?`;
     tree.replaceChildren(
+      converted === inUsd ? "" : html`<p class="aside">${conversion}</p>`,
       html`<ul>${entry(found, by.catalog, 0)}</ul>`,
       restsOn(found, by.catalog),
-      html`<p class="aside">Path: <code>${path}</code></p>`
+      html`<details class="aside"><summary>Path for <code>headroom explain</code></summary><code>${path}</code></details>`
     );
   } catch {
     title.textContent = "This value is no longer in the plan"; // the number was there before the inputs moved

@@ -1,151 +1,212 @@
-import {bisectLeft} from "d3-array";
-import {html} from "htl";
-import {type Field, fieldId, fieldName, type NumberField} from "../lib/scenario/field-kinds.js";
-import {type FieldKey, fields, type Scenario, type ScenarioInput} from "../lib/scenario/fields.js";
+/** Controls for settings that hold a single value: a checkbox, a select or a text box. */
+
+import {type Field, fieldId, fieldName, specialValueOf} from "../lib/scenario/field-kinds.js";
+import {type FieldKey, fields} from "../lib/scenario/fields.js";
+import {type Changes, type FormContext, numberText, type Option, optionsOf} from "../lib/scenario/forms/form.js";
 import {optionText, typedText} from "../lib/scenario/link.js";
 import {expectation, parseField} from "../lib/scenario/parse.js";
 import {versionsOf} from "../lib/scenario/scenario.js";
-import {platformIdOf} from "../lib/sizing/platform.js";
-import {formatQuantity} from "../lib/text/format.js";
+import {upperFirst} from "../lib/text/format.js";
+import {type Child, el} from "./dom.js";
 
-/** The input of one field. It tells what somebody sets; undefined is the field's default. */
+/** The input of one setting, with its label. */
 export interface FieldInput extends HTMLElement {
-  /** Shows a scenario: what is set, and what follows from the rest. */
-  show(scenario: Scenario, input: ScenarioInput): void;
+  show(context: FormContext): void;
 }
 
-type Set = (value: unknown) => void;
+/** Applies changes to the scenario. Returns why they were rejected, or "" if they were applied. */
+export type ApplyChanges = (changes: Changes) => string;
 
-/** An input for any field of the table of fields but regions and classes, with its label and its help. */
-export function fieldInput(key: FieldKey, set: Set): FieldInput {
+/** Typed text is applied after this long without a keystroke. */
+export const TYPING_PAUSE_MS = 500;
+
+export function fieldInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const field: Field = fields[key];
-  const {control, message, show} = controlOf(key, field, set);
-  control.id = fieldId(field);
+  if (field.type === "switch") return checkboxInput(key, apply);
+
+  const isChoice = field.type === "choice" || key === "providerVersion" || (field.type === "number" && field.among);
+  return isChoice ? choiceInput(key, apply) : textInput(key, apply);
+}
+
+/** Lays out a control with its label and its description. */
+export function labeledField(label: string, help: string, control: HTMLElement, ...below: Child[]): HTMLElement {
+  control.id = fieldId({label});
   control.setAttribute("aria-describedby", `${control.id}-help`);
-  const help = html`<small class="visually-hidden" id=${`${control.id}-help`}>${field.help}</small>`;
-  const root = html`<div class="field" title=${field.help}><label for=${control.id}>${fieldName(field)}</label>${control}${help}${message}</div>`;
-  return Object.assign(root, {show});
+  const description = el("small", {class: "help", id: `${control.id}-help`}, help);
+  return el("div", {class: "field", title: help}, el("label", {for: control.id}, label), control, description, below);
 }
 
-function controlOf(key: FieldKey, field: Field, set: Set) {
-  if (field.type === "switch") return switchControl(key, set);
-  if (field.type === "choice" || key === "providerVersion") return choiceControl(key, set);
-  return typedControl(key, set);
+export const errorMessage = (): HTMLElement => el("small", {class: "message", role: "alert"});
+
+const shownOptions = new WeakMap<Element, string>();
+
+/** Fills a select or a datalist, unless it already has these options. */
+export function setOptions(list: HTMLSelectElement | HTMLDataListElement, options: readonly Option[]): void {
+  const signature = JSON.stringify(options);
+  if (shownOptions.get(list) === signature) return;
+  shownOptions.set(list, signature);
+  list.replaceChildren(...options.map(([value, text]) => el("option", {value}, text)));
 }
 
-function switchControl(key: FieldKey, set: Set) {
-  const control = html<HTMLInputElement>`<input type="checkbox" onchange=${() => set(control.checked)}>`;
-  const show = (scenario: Scenario) => {
-    control.checked = Boolean(scenario[key]);
+export interface SelectState {
+  readonly options: readonly Option[];
+  readonly value: string;
+  /** A remark below the select. */
+  readonly note?: string;
+}
+
+export interface SelectOptions {
+  readonly label: string;
+  readonly help: string;
+  readonly state: (context: FormContext) => SelectState;
+  readonly toChanges: (value: string, context: FormContext) => Changes;
+}
+
+/** Creates a select that can set several fields at once. */
+export function selectInput({label, help, state, toChanges}: SelectOptions, apply: ApplyChanges): FieldInput {
+  const select = el("select", "");
+  const remark = el("small", "note");
+  const message = errorMessage();
+  let current: FormContext | undefined;
+
+  select.addEventListener("change", () => {
+    if (current) message.textContent = apply(toChanges(select.value, current));
+  });
+  const show = (context: FormContext) => {
+    const {options, value, note = ""} = state(context);
+    current = context;
+    setOptions(select, options);
+    select.value = value;
+    remark.textContent = note;
+    message.textContent = "";
   };
-  return {control, message: "", show};
+  return Object.assign(labeledField(label, help, select, remark, message), {show});
 }
 
-/** A list of choices, of which "auto" says what it comes to. */
-export function choiceControl(key: FieldKey, set: Set) {
-  const control = html<HTMLSelectElement>`<select onchange=${() => set(control.value)}></select>`;
-  let shown = "";
-  const show = (scenario: Scenario, input: ScenarioInput) => {
-    const options = optionsOf(key, scenario, input);
-    const next = JSON.stringify(options);
-    if (next !== shown)
-      control.replaceChildren(...options.map(([value, text]) => html`<option value=${value}>${text}</option>`));
-    shown = next;
-    control.value = String(input[key] ?? fields[key].default);
-  };
-  return {control, message: "", show};
-}
-
-function optionsOf(key: FieldKey, scenario: Scenario, input: ScenarioInput): (readonly [string, string])[] {
+function choiceInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const field: Field = fields[key];
-  if (field.type !== "choice")
-    return versionsOf(scenario.provider, input.capiVersion ?? "auto").map((version) => [version, version]);
-  const resolved = String(key === "platform" ? platformIdOf(scenario) : scenario[key]);
+  const state = (context: FormContext): SelectState => {
+    const value = context.input[key] ?? (field.default === "auto" ? "auto" : context.scenario[key]);
+    return {options: choicesOf(key, context), value: String(value)};
+  };
+  const toChanges = (value: string): Changes => ({[key]: /^\d+$/.test(value) ? Number(value) : value});
+  return selectInput({label: fieldName(field), help: field.help, state, toChanges}, apply);
+}
+
+/** Lists the choices of a field. While "Auto" is selected, it names what it resolves to. */
+function choicesOf(key: FieldKey, {scenario, input}: FormContext): Option[] {
+  const field: Field = fields[key];
+  if (field.type === "number") {
+    const auto: Option[] = specialValueOf(field) ? [["auto", "Auto"]] : [];
+    return [...auto, ...optionsOf(field.among?.map(String) ?? [])];
+  }
+  if (field.type !== "choice") {
+    const versions = versionsOf(scenario.provider, input.capiVersion ?? "auto");
+    return versions.map((version) => [version, version === "newest" ? "Newest" : version]);
+  }
+
+  const name = (option: string) => optionText(field, option).replace(/^on-premises/, upperFirst);
+  const resolved = (input[key] ?? "auto") === "auto" ? String(scenario[key]) : "auto";
   return field.options.map((option) => [
     option,
-    option === "auto" && resolved !== "auto" ? `${optionText(field, resolved)} (auto)` : optionText(field, option)
+    option === "auto" && resolved !== "auto" ? `${name(resolved)} (auto)` : name(option)
   ]);
 }
 
-/** As long as this without a key, somebody who types is thinking, or done. */
-const TYPING_REST_MS = 500;
+function checkboxInput(key: FieldKey, apply: ApplyChanges): FieldInput {
+  const {label, help} = fields[key];
+  const checkbox = el("input", {type: "checkbox"});
+  checkbox.addEventListener("change", () => apply({[key]: checkbox.checked}));
+  const show = ({scenario}: FormContext) => {
+    checkbox.checked = Boolean(scenario[key]);
+  };
+  return Object.assign(labeledField(label, help, checkbox), {show});
+}
+
+function textInput(key: FieldKey, apply: ApplyChanges): FieldInput {
+  const field: Field = fields[key];
+  const {control, message, write} = typedBox(field, (value) => apply({[key]: value}));
+  const show = ({scenario}: FormContext) => {
+    const value = scenario[key];
+    const isUnset = value === field.default && (value === "auto" || value === "none");
+    write(isUnset ? "" : typeof value === "number" ? numberText(value) : typedText(key, scenario));
+  };
+  return Object.assign(labeledField(fieldName(field), field.help, control, message), {show});
+}
+
+export interface TypedBox {
+  readonly control: HTMLInputElement;
+  readonly message: HTMLElement;
+  /** Shows a value, unless the user is typing or has yet to correct an error. */
+  readonly write: (text: string) => void;
+}
 
 /**
- * A box that takes what a link takes, in the way people write numbers. What is typed counts when the typing rests or the box is
- * left, nothing at all is the default, and what does not hold stays there with a message while the value of before counts.
+ * Creates a text box for a field. Its text is applied when the user pauses or leaves the box, and an empty box means the
+ * default. Invalid text stays in the box with an error, while the plan keeps the previous value.
+ *
+ * @param apply returns why the value was rejected, or ""
  */
-export function typedBox(field: Field, set: Set, read = (text: string) => parseField(field, text, "box")) {
-  const word = ["auto", "none"].find((word) => word === field.default);
-  const control = html<HTMLInputElement>`<input type="text" autocomplete="off" inputmode=${isCount(field) ? "numeric" : false} placeholder=${field.type === "date" && word !== "auto" ? "2028-12" : (word ?? "none")}>`;
-  const message = html`<small class="message" role="alert"></small>`;
+export function typedBox(field: Field, apply: (value: unknown) => string): TypedBox {
+  const isCount = field.type === "number" && field.whole && field.min >= 0;
+  const control = el("input", {
+    type: "text",
+    autocomplete: "off",
+    inputmode: isCount && "numeric",
+    placeholder: placeholderOf(field)
+  });
+  const message = errorMessage();
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isTyping = false;
-  let before = "";
+  let current = "";
 
-  function take(isDone: boolean): void {
+  function showError(text: string, isInvalid = Boolean(text)): void {
+    message.textContent = text;
+    control.ariaInvalid = String(isInvalid);
+  }
+
+  function applyWhileTyping(): void {
+    const text = control.value.trim();
+    const checked = parseField(field, text, "box");
+    const isUnfinished = !text || /[.,:]$/.test(text);
+    if (!isUnfinished && "value" in checked && !apply(checked.value)) showError("");
+  }
+
+  function applyFinal(): void {
     clearTimeout(timer);
-    const text = control.value;
-    const checked = text.trim() === "" ? {value: undefined} : read(text);
-    if (!isDone && ("problem" in checked || text.trim() === "" || /[.,:]\s*$/.test(text))) return; // more may follow
-    isTyping = !isDone;
-    const nearest = "problem" in checked ? checked.nearest : undefined;
-    control.ariaInvalid = String("problem" in checked && nearest === undefined);
-    if ("value" in checked) set(checked.value);
-    else if (nearest !== undefined) set(nearest);
-    message.textContent = "problem" in checked ? sentence(field, checked.problem, nearest) : "";
+    isTyping = false;
+    showError("");
+
+    const checked = control.value.trim() ? parseField(field, control.value, "box") : {value: undefined};
+    if ("value" in checked) {
+      showError(apply(checked.value));
+      return;
+    }
+    const problem = `${field.label} ${checked.problem || expectation(field)}.`;
+    const isClamped = checked.nearest !== undefined && !apply(checked.nearest);
+    showError(isClamped ? `${problem} Using ${checked.nearest} instead.` : problem, !isClamped);
   }
 
   control.addEventListener("input", () => {
     isTyping = true;
     clearTimeout(timer);
-    timer = setTimeout(take, TYPING_REST_MS, false);
+    timer = setTimeout(applyWhileTyping, TYPING_PAUSE_MS);
   });
-  control.addEventListener("change", () => take(true));
+  control.addEventListener("change", applyFinal);
+  // There is no change event if the text ends up as it was on focus, although a pause may have applied another value.
+  control.addEventListener("blur", () => isTyping && applyFinal());
 
-  /** Shows a value; a default that is a word leaves the box empty. */
-  const write = (text: string, isSet: boolean) => {
-    if (isTyping || (control.ariaInvalid === "true" && text === before)) return; // never under the fingers of somebody who types
-    before = text;
-    control.ariaInvalid = "false";
-    message.textContent = "";
-    control.value = text === word && !isSet ? "" : text;
-  };
+  function write(text: string): void {
+    if (isTyping || (control.ariaInvalid === "true" && text === current)) return;
+    current = text;
+    control.value = text;
+    showError("");
+  }
   return {control, message, write};
 }
 
-export function typedControl(key: FieldKey, set: Set) {
-  const {control, message, write} = typedBox(fields[key], set);
-  const show = (scenario: Scenario, input: ScenarioInput) => write(typedText(key, scenario), input[key] !== undefined);
-  return {control, message, show};
-}
-
-const isCount = (field: Field) => field.type === "number" && field.whole && field.min >= 0;
-
-function sentence(field: Field, problem: string, nearest?: number): string {
-  return `${field.label} ${problem || expectation(field)}${nearest === undefined ? "" : `. Using ${nearest} instead`}.`;
-}
-
-/** A slider over decades for a field of numbers, which stops at round ones: 300, 320 and 340, not 307. */
-export function slider(key: "clusters" | "machines", set: (value: number) => void): FieldInput {
-  const field: NumberField = fields[key];
-  const stops = roundNumbers(field.min, field.max);
-  const range = html<HTMLInputElement>`<input type="range" min="0" max=${stops.length - 1} aria-label=${fieldName(field)} aria-description=${field.help}>`;
-  range.addEventListener("input", () => set(stops[range.valueAsNumber] ?? field.min));
-  const show = (scenario: Scenario) => {
-    range.valueAsNumber = bisectLeft(stops, scenario[key]);
-    range.disabled = scenario.classes.length > 0; // the fleet is their sum
-    range.setAttribute("aria-valuetext", formatQuantity(scenario[key], field.unit));
-  };
-  return Object.assign(range, {show});
-}
-
-function roundNumbers(min: number, max: number): number[] {
-  const stops = [min];
-  for (let at = min; at < max; stops.push(at)) {
-    const decade = 10 ** Math.floor(Math.log10(at));
-    const lead = at / decade;
-    const step = Math.max(1, decade * (lead < 2 ? 0.1 : lead < 5 ? 0.2 : 0.5));
-    at = Math.min(max, Math.floor(at / step + 1) * step);
-  }
-  return stops;
+function placeholderOf(field: Field): string {
+  if (field.default === "auto") return field.type === "date" ? "Auto, or YYYY-MM" : "Auto";
+  if (field.type === "date") return "YYYY-MM";
+  return field.default === "none" ? "Not set" : "";
 }

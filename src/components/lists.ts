@@ -2,21 +2,16 @@ import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
 import type {ListTables} from "../lib/lists/list.js";
 import type {ListKey} from "../lib/lists/lists.js";
-import {fields, type ScenarioInput} from "../lib/scenario/fields.js";
+import {fields} from "../lib/scenario/fields.js";
 import {upperFirst} from "../lib/text/format.js";
 import {messageOf} from "../lib/text/parse.js";
 import {fileButton, readBytes, TABLE_FILES} from "./files.js";
-import type {FieldInput} from "./inputs.js";
+import type {ApplyChanges, FieldInput} from "./inputs.js";
 
 export const listTables = (): Promise<ListTables> => FileAttachment("../data/lists.json").json();
 
 /** The input of a field with a button that takes it from a file. What was said of the file stays until the field changes. */
-export function withListFile(
-  key: ListKey,
-  text: string,
-  input: FieldInput,
-  set: (read: ScenarioInput) => void
-): FieldInput {
+export function withListFile(key: ListKey, text: string, input: FieldInput, apply: ApplyChanges): FieldInput {
   const said = html`<div role="alert"></div>`;
   let shown = "";
   const open = async (chosen: File) => {
@@ -26,7 +21,8 @@ export function withListFile(
         import("../lib/text/table-file.js")
       ]);
       const read = await openList(key, async (form) => fileTable(await readBytes(chosen), form), await listTables());
-      set(read.input);
+      const problem = apply(read.input);
+      if (problem) throw new Error(problem.replace(/\.$/, ""));
       said.replaceChildren(
         html`<p class="aside">${[`Imported ${chosen.name}`, ...read.notes.map(upperFirst)].join(". ")}.</p>`
       );
@@ -34,10 +30,11 @@ export function withListFile(
       said.replaceChildren(html`<p class="message">${chosen.name}: ${messageOf(error)}. No settings were changed.</p>`);
     }
   };
-  const show: FieldInput["show"] = (scenario, given) => {
+  const show: FieldInput["show"] = (context) => {
+    const {scenario} = context;
     if (JSON.stringify(scenario[key]) !== shown) said.replaceChildren();
     shown = JSON.stringify(scenario[key]);
-    input.show(scenario, given);
+    input.show(context);
   };
   const opener = fileButton(text, `${fields[key].label} file`, open, TABLE_FILES);
   return Object.assign(html`<div class="listed">${input}${opener}${said}</div>`, {show});

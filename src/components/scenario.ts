@@ -173,7 +173,8 @@ function toast(store: ScenarioStore): HTMLElement {
     {ariaLabel: "Dismiss"}
   );
   store.on("message", (text, canUndo) => {
-    if (text || element.hasChildNodes()) element.replaceChildren(...(text ? [text, canUndo ? undo : "", dismiss] : []));
+    if (text || element.hasChildNodes())
+      element.replaceChildren(...(text ? [el("span", "", text), canUndo ? undo : "", dismiss] : []));
   });
   return element;
 }

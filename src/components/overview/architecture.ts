@@ -13,6 +13,7 @@ import {type Bom, type BomLine, type TierId, tierName} from "../../lib/bom/bom.j
 import {describeSizes, sumLines} from "../../lib/bom/groups.js";
 import {describeSwitch, type OptionalTierId, optionalTierIds} from "../../lib/bom/switches.js";
 import type {OverviewDetails} from "../../lib/risk/overview.js";
+import {GLOBAL} from "../../lib/scenario/parse.js";
 import {convertAmounts, formatAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
 import {delta} from "../delta.js";
@@ -36,6 +37,9 @@ let failedRegion: string | undefined;
 /** A pool with more VMs than this is drawn as a bar with a count. */
 const MAX_SQUARES = 24;
 
+/** More regions than this wrap, and a connector would seem to join a region to the one above it. */
+const MAX_CONNECTED_REGIONS = 3;
+
 const clusterTiers: readonly TierId[] = [
   "control-plane",
   "etcd",
@@ -53,37 +57,36 @@ export function architectureSection(
   const bom = bomOf(live, live.currency);
   const before = bomOf(baseline, live.currency);
   const architecture = buildArchitecture(live.plan, bom);
-  const root = el("div", "architecture");
+  const drawing = el("div", "");
+  const status = el("p", {class: "blast-radius", role: "status"});
 
   function onSelectRegion(name: string): void {
     failedRegion = failedRegion === name ? undefined : name;
     render();
   }
 
-  function render(): void {
+  /** Redraws the regions. The status line stays in place, so that screen readers announce its new text. */
+  function render(): Diagram {
     const blastRadius = failedRegion === undefined ? undefined : findBlastRadius(failedRegion, live.plan, live.catalog);
     const diagram = {live, bom, before, details, blastRadius, onSelectRegion};
     const regions = architecture.regions.map((region) => regionBox(region, diagram));
-    root.replaceChildren(
-      heading(live, architecture),
+    const isConnected = architecture.global.length > 0 && regions.length <= MAX_CONNECTED_REGIONS;
+    drawing.replaceChildren(
       globalTier(architecture, diagram),
-      el("div", `regions${architecture.global.length ? " connected" : ""}`, regions),
-      el("p", {class: "blast-radius", role: "status"}, describeBlastRadius(blastRadius)),
-      el(
-        "div",
-        "pools",
-        clusterTiers.map((tier) => poolLegend(tier, diagram))
-      )
+      el("div", isConnected ? "regions connected" : "regions", regions)
     );
+    status.replaceChildren(el("span", "", describeBlastRadius(blastRadius)));
+    return diagram;
   }
 
-  render();
-  return root;
+  const diagram = render();
+  const legend = clusterTiers.map((tier) => poolLegend(tier, diagram));
+  return el("div", "architecture", heading(live, architecture), drawing, status, el("div", "pools", legend));
 }
 
 function heading({plan}: LivePlan, architecture: Architecture): HTMLElement {
   const {basis} = plan.scenario;
-  const methods = {demand: "Calculated", guide: "Guide"};
+  const methods = {demand: "Calculated", guide: "Guide", ...(basis === "larger" && {larger: "Larger of the two"})};
   const sizeBy = segmentedControl("Size by", methods, basis, (next) => change({basis: next}));
   const download = async () => {
     const {architectureSvg} = await import("../../lib/export/architecture-svg.js");
@@ -122,10 +125,12 @@ function globalTier({global, globalRegion}: Architecture, diagram: Diagram): HTM
 
   const place = global.length > 0 && el("small", "", ` hosted in ${globalRegion}`);
   const state = blastRadius?.losesGlobalTier && statusTag("down");
+  const globalBefore = before.lines.filter(({region}) => region === GLOBAL);
+  const totals = global.length > 0 && el("small", "", summary(global, globalBefore));
   return el(
     "div",
     `zone global${state ? " down" : ""}`,
-    el("p", "", el("span", "", el("b", "", "Global tier"), place), state),
+    el("p", "", el("span", "", el("b", "", "Global tier"), place), state || totals),
     el("div", "cards", card("fleet", vms), card("thanos", vms), card("object-storage", storage))
   );
 }

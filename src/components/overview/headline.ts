@@ -13,6 +13,7 @@ export function leadParagraph({plan, catalog}: LivePlan): HTMLElement {
     () => change({basis: isGuide ? "demand" : "guide"}),
     "text-link"
   );
+  showOther.id = "other-sizing"; // keeps the focus when the text changes
   const constraint = problem ? el("b", "warning", problem) : describeConstraint(plan);
   return el("span", "", constraint, ` ${describeOtherSizing(plan, catalog)} `, showOther);
 }

@@ -2,21 +2,22 @@
 
 import type {SliderKind} from "../../lib/plan/design-zones.js";
 import {type FieldKey, fields, type Scenario} from "../../lib/scenario/fields.js";
+import {growthModelOf} from "../../lib/scenario/forms/growth-model.js";
+import {ASSUMED_PERCENT} from "../../lib/scenario/growth-fields.js";
 import {optionText} from "../../lib/scenario/link.js";
 import {runsOn} from "../../lib/scenario/runs-on.js";
 import {applyPreset, scaleTierPresets} from "../../lib/scenario/scale-tiers.js";
 import {completeScenario, defaultMachines} from "../../lib/scenario/scenario.js";
 import {findScaleTier} from "../../lib/sizing/guide.js";
 import {platformIdOf} from "../../lib/sizing/platform.js";
-import {formatCount, formatShort} from "../../lib/text/format.js";
+import {formatCount, formatNumber, formatShort} from "../../lib/text/format.js";
 import {button, el, segmentedControl} from "../dom.js";
 import {designZones} from "../draws.js";
-import {describeGrowth} from "./common-inputs.js";
 import {type FleetSlider, fleetSlider} from "./slider.js";
 import type {ScenarioStore} from "./store.js";
 
 export function inputBar(store: ScenarioStore, editField: (key: FieldKey) => void, settings: HTMLElement): HTMLElement {
-  const sliders = fleetSliders(store);
+  const sliders = fleetSliders(store, editField);
   const presets = presetButtons(store, sliders.recenter);
   const shortcuts = settingShortcuts(editField);
 
@@ -55,8 +56,8 @@ function presetButtons(store: ScenarioStore, onApply: () => void) {
 function settingShortcuts(editField: (key: FieldKey) => void) {
   const describe: Partial<Record<FieldKey, (scenario: Scenario) => string>> = {
     regions: ({regions}) => formatCount(regions.length, "regions"),
-    to: describeGrowth,
-    provider: (scenario) => `${runsOn(scenario).name}, ${optionText(fields.platform, platformIdOf(scenario))}`
+    mode: describeGrowth,
+    provider: (scenario) => `${runsOn(scenario).name}, ${shortPlatformName(scenario)}`
   };
   const keys = Object.keys(describe) as FieldKey[];
   const elements = keys.map((key) => button("", () => editField(key), "shortcut"));
@@ -69,33 +70,56 @@ function settingShortcuts(editField: (key: FieldKey) => void) {
   return {elements, show};
 }
 
+/** Summarizes the growth in a few words: "+20%/year" or "Grows to 600". */
+function describeGrowth(scenario: Scenario): string {
+  const {to, growthPercent, clustersPercent, clustersNumber, per} = scenario;
+  const signed = (value: number) => `${value < 0 ? "−" : "+"}${Math.abs(value)}`;
+  const model = growthModelOf(scenario);
+
+  if (to !== "none") return `Grows to ${formatNumber(to)}`;
+  if (model === "linear") return `${signed(clustersNumber)} clusters/${per}`;
+  if (model === "milestones") return "Milestones";
+  if (growthPercent !== "auto") return `${signed(growthPercent)}%/year`;
+  return `${signed(clustersPercent === "auto" ? ASSUMED_PERCENT : clustersPercent)}%/${per}`;
+}
+
+function shortPlatformName(scenario: Scenario): string {
+  return optionText(fields.platform, platformIdOf(scenario)).replace(/^GitOps with | Pro or Ultimate$/, "");
+}
+
 /** The cluster and machine sliders. While they are linked, changing the clusters keeps the machines per cluster. */
-function fleetSliders(store: ScenarioStore) {
+function fleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void) {
   const {catalog} = store;
   let isLinked = true;
   /** The last fleet that the cluster slider did not produce. Scaling from it avoids rounding drift. */
   let anchor = completeScenario(store.value, catalog);
   let isScaling = false;
 
-  function setClusters(value: number | undefined): void {
+  function setClusters(value: number | undefined): string {
     const count = value ?? fields.clusters.default;
     const scaled = isLinked ? Math.round((count * anchor.machines) / anchor.clusters) : anchor.machines;
     const total = Math.min(fields.machines.max, Math.max(count, scaled));
     isScaling = true;
-    store.set({clusters: value, machines: total === defaultMachines(count, catalog) ? undefined : total});
+    const problem = store.trySet({
+      clusters: value,
+      machines: total === defaultMachines(count, catalog) ? undefined : total
+    });
     isScaling = false;
+    return problem;
   }
 
+  /** Settling also updates the zones, which a slider clears when it gets a new range. */
   function onRelease(): void {
-    store.settle();
-    updateZones();
+    if (store.isSettled) updateZones();
+    else store.settle();
   }
 
   const link = button("", toggleLink, "quiet link");
   link.title = "While linked, the machine count follows the cluster count";
+  const profiles = button("Set by cluster profiles", () => editField("classes"), "quiet link");
   const clusters = fleetSlider("clusters", {label: "Clusters", onInput: setClusters, onRelease});
-  const onInput = (value: number | undefined) => store.set({machines: value});
-  const machines = fleetSlider("machines", {label: "Machines", onInput, onRelease, extra: link});
+  const onInput = (value: number | undefined) => store.trySet({machines: value});
+  const machines = fleetSlider("machines", {label: "Machines", onInput, onRelease, extra: [link, profiles]});
 
   function toggleLink(): void {
     isLinked = !isLinked;
@@ -111,6 +135,7 @@ function fleetSliders(store: ScenarioStore) {
     machines.show({value: scenario.machines, baseline: baseline.machines, least: scenario.clusters, isDisabled});
 
     link.hidden = isDisabled;
+    profiles.hidden = !isDisabled;
     link.ariaPressed = String(isLinked);
     link.textContent = `${isLinked ? "Linked" : "Unlinked"}: ${formatShort(scenario.machines / scenario.clusters)} per cluster`;
   }

@@ -9,7 +9,9 @@ import type {ScenarioStore} from "./store.js";
 export function baselineStrip(store: ScenarioStore): HTMLElement {
   const fleet = el("span", "");
   const changes = el("span", "what-if");
-  const reset = button("Reset to baseline", () => store.replace(store.baseline, "Reset to the baseline."));
+  const reset = button("Reset to baseline", () => {
+    if (store.differsFromBaseline) store.replace(store.baseline, "Reset to the baseline.");
+  });
   const pin = button("Pin as baseline", () => store.setBaseline(store.value));
 
   function show(): void {
@@ -22,8 +24,9 @@ export function baselineStrip(store: ScenarioStore): HTMLElement {
         ? [el("b", "", "What-if"), " ", el("span", "delta", changed)]
         : [el("span", "hint", "Drag a slider or change a setting to compare it with this baseline.")])
     );
-    reset.disabled = !changed;
-    pin.disabled = !changed;
+    // A button with the disabled attribute would lose the focus as soon as it was pressed.
+    reset.ariaDisabled = String(!changed);
+    pin.ariaDisabled = String(!changed);
   }
 
   store.on("change", show);

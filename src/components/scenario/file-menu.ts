@@ -7,7 +7,7 @@ import {type FromLink, parseStoredLink} from "../../lib/scenario/link.js";
 import {changedFields, completeScenario} from "../../lib/scenario/scenario.js";
 import {messageOf} from "../../lib/text/parse.js";
 import {button} from "../dom.js";
-import {copy, fileButton, fileName, menu, readText, save} from "../files.js";
+import {fileButton, fileName, menu, readText, save} from "../files.js";
 import {remembered, saveScenario} from "../storage.js";
 import {today} from "../today.js";
 import {formatSharedAddress} from "./address.js";
@@ -50,10 +50,13 @@ export function fileMenu(store: ScenarioStore, load: (opened: FromLink, message:
     ...(last ? [button("Restore last plan", restoreLast)] : []),
     button("Print or save as PDF", () => print()),
     button("Undo", () => store.undo()),
+    button("Redo", () => store.redo()),
     button("Reset all settings", () => store.replace({}, "All settings were reset."))
   );
   element.addEventListener("click", ({target}) => {
-    if (target instanceof HTMLButtonElement) element.open = false;
+    if (!(target instanceof HTMLButtonElement)) return;
+    element.open = false;
+    element.querySelector("summary")?.focus();
   });
   return element;
 }
@@ -61,6 +64,12 @@ export function fileMenu(store: ScenarioStore, load: (opened: FromLink, message:
 export function shareButton(store: ScenarioStore): HTMLElement {
   return button("Share", async () => {
     store.settle();
-    store.notify(await copy(formatSharedAddress(store), "Link"));
+    const address = formatSharedAddress(store);
+    try {
+      await navigator.clipboard.writeText(address);
+      store.notify("Link copied. It includes the baseline and the start month.");
+    } catch {
+      store.notify(`Your browser blocked clipboard access. Copy this link: ${address}`);
+    }
   });
 }

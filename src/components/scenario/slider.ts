@@ -27,15 +27,15 @@ export interface FleetSlider {
 
 interface SliderOptions {
   readonly label: string;
-  /** Receives each new value; `undefined` means the default. */
-  readonly onInput: (value: number | undefined) => void;
+  /** Receives each new value; `undefined` means the default. Returns why the value was rejected, or "". */
+  readonly onInput: (value: number | undefined) => string;
   readonly onRelease: () => void;
   /** Shown at the end of the label row. */
   readonly extra?: Child;
 }
 
-/** A zone is labeled in full, or with its number alone, if it covers this share of the track. */
-const LABEL_SHARE = {full: 0.48, number: 0.07};
+/** The share of the track that a zone must cover for each form of its label. Only the widest zone names the unit. */
+const LABEL_SHARE = {full: 0.45, short: 0.28, number: 0.06};
 
 export function fleetSlider(key: "clusters" | "machines", options: SliderOptions): FleetSlider {
   const field = fields[key];
@@ -43,8 +43,9 @@ export function fleetSlider(key: "clusters" | "machines", options: SliderOptions
   let range: SliderRange = {min: 1, max: 0, step: 1};
 
   const box = typedBox(field, (value) => {
-    options.onInput(value as number | undefined);
-    recenter();
+    const problem = options.onInput(value as number | undefined);
+    if (!problem) recenter();
+    return problem;
   });
   box.control.id = fieldId(field);
   box.control.ariaLabel = field.label;
@@ -75,7 +76,8 @@ export function fleetSlider(key: "clusters" | "machines", options: SliderOptions
 
   function render(): void {
     const {value, baseline, isDisabled} = state;
-    box.write(formatNumber(value), true);
+    box.write(formatNumber(value));
+    box.control.readOnly = isDisabled;
     delta.textContent = formatDelta(value - baseline);
     input.valueAsNumber = value;
     input.disabled = isDisabled;
@@ -87,17 +89,19 @@ export function fleetSlider(key: "clusters" | "machines", options: SliderOptions
   }
 
   function showZones(found: readonly DesignZone[]): void {
-    const segments = found.map(({from, managementClusters}, index) => {
-      const share = ((found[index + 1]?.from ?? range.max) - from) / (range.max - range.min);
-      const name = formatCount(managementClusters, "management clusters");
-      const label = share >= LABEL_SHARE.full ? name : share >= LABEL_SHARE.number && String(managementClusters);
-      return el("span", {style: `flex-grow: ${share}`}, label);
+    const shares = found.map(
+      ({from}, index) => ((found[index + 1]?.from ?? range.max) - from) / (range.max - range.min)
+    );
+    const widest = shares.indexOf(Math.max(...shares));
+    const segments = found.map(({managementClusters}, index) => {
+      const share = shares[index] ?? 0;
+      return el("span", {style: `flex-grow: ${share}`}, zoneLabel(managementClusters, share, index === widest));
     });
     zones.replaceChildren(...segments);
     zones.ariaBusy = null;
 
     const marks = found.map(({from, managementClusters}) => `${managementClusters} from ${formatNumber(from)}`);
-    input.title = `Management clusters: ${marks.join("; ")} ${key}`;
+    input.title = found.length ? `Management clusters: ${marks.join("; ")} ${key}` : "";
   }
 
   const label = el("label", {for: box.control.id}, options.label);
@@ -108,4 +112,10 @@ export function fleetSlider(key: "clusters" | "machines", options: SliderOptions
     el("div", "track", zones, pin, input)
   );
   return {element, range: () => range, show, recenter, showZones};
+}
+
+function zoneLabel(managementClusters: number, share: number, isWidest: boolean): string {
+  if (isWidest && share >= LABEL_SHARE.full) return formatCount(managementClusters, "management clusters");
+  if (isWidest && share >= LABEL_SHARE.short) return formatCount(managementClusters, "mgmt clusters");
+  return share >= LABEL_SHARE.number ? String(managementClusters) : "";
 }

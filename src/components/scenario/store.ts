@@ -1,12 +1,12 @@
 /** Holds the scenario of a page and its baseline, with undo history. The inputs write to it and the page's cells read from it. */
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {type FieldKey, fields, type ScenarioInput} from "../../lib/scenario/fields.js";
+import {fields, type ScenarioInput} from "../../lib/scenario/fields.js";
+import type {Changes} from "../../lib/scenario/forms/form.js";
 import {formatLink} from "../../lib/scenario/link.js";
-import {scenarioProblem, withoutOverriddenFields} from "../../lib/scenario/scenario.js";
+import {scenarioProblem, withoutUnusedFields} from "../../lib/scenario/scenario.js";
 
-/** Settings to change; `undefined` resets a setting to its default. */
-export type Changes = {readonly [Key in FieldKey]?: ScenarioInput[Key] | undefined};
+export type {Changes};
 
 interface StoreEvents {
   /** The scenario changed. This fires on every step of a slider. */
@@ -51,7 +51,7 @@ export class ScenarioStore {
   }
 
   get differsFromBaseline(): boolean {
-    return formatLink(this.#value, this.catalog) !== formatLink(this.#baseline, this.catalog);
+    return this.#differ(this.#value, this.#baseline);
   }
 
   /** Adds a listener and returns a function that removes it. */
@@ -66,23 +66,25 @@ export class ScenarioStore {
     this.replace({...this.#value, ...changes}, message);
   }
 
+  /** Changes some settings like `set`, but returns the reason for a rejection instead of announcing it. It returns "" on success. */
+  trySet(changes: Changes): string {
+    const {problem} = this.#check({...this.#value, ...changes});
+    if (!problem) this.set(changes);
+    return problem;
+  }
+
   /** Replaces the whole scenario. With a message, the change is one undo step, which the message offers to take back. */
   replace(next: Changes, message = ""): void {
-    const defined = Object.entries(next).filter(([, value]) => value !== undefined);
-    const input = withoutOverriddenFields(Object.fromEntries(defined) as ScenarioInput);
-    const problem = scenarioProblem(input);
-    if (problem?.field === "machines" && next.machines === this.#value.machines) {
-      this.replace({...next, machines: undefined}, message);
-      return;
-    }
+    const {input, problem} = this.#check(next);
     if (problem) {
-      this.notify(`${fields[problem.field].label} ${problem.message}.`);
+      this.notify(problem);
       return;
     }
 
+    const canUndo = Boolean(message) && this.#differ(input, this.#value);
     if (message) this.settle();
     this.#show(input);
-    this.notify(message, Boolean(message));
+    this.notify(message, canUndo);
     if (message) this.settle();
   }
 
@@ -92,12 +94,13 @@ export class ScenarioStore {
     clearTimeout(this.#timer);
     this.#timer = undefined;
 
-    if (this.#settledValue !== this.#value) {
+    // A text box applies its value twice, after a pause and when it is left. That is one undo step.
+    if (this.#differ(this.#settledValue, this.#value)) {
       this.#past.push(this.#settledValue);
       this.#past.splice(0, this.#past.length - MAX_UNDO_STEPS);
       this.#future.length = 0;
-      this.#settledValue = this.#value;
     }
+    this.#settledValue = this.#value;
     this.#emit("settle");
   }
 
@@ -117,6 +120,20 @@ export class ScenarioStore {
 
   notify(text: string, canUndo = false): void {
     this.#emit("message", text, canUndo);
+  }
+
+  /** Drops the settings that no longer apply, such as rules for a removed region, and checks the rest. */
+  #check(next: Changes): {input: ScenarioInput; problem: string} {
+    const defined = Object.entries(next).filter(([, value]) => value !== undefined);
+    const input = withoutUnusedFields(Object.fromEntries(defined) as ScenarioInput);
+    const problem = scenarioProblem(input);
+    if (problem?.field === "machines" && next.machines === this.#value.machines)
+      return this.#check({...next, machines: undefined});
+    return {input, problem: problem ? `${fields[problem.field].label} ${problem.message}.` : ""};
+  }
+
+  #differ(a: ScenarioInput, b: ScenarioInput): boolean {
+    return formatLink(a, this.catalog) !== formatLink(b, this.catalog);
   }
 
   #travel(from: ScenarioInput[], to: ScenarioInput[]): void {

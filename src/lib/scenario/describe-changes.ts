@@ -1,8 +1,12 @@
 /** Lists the differences between a baseline and a what-if scenario. */
 
+import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {formatDelta} from "../text/format.js";
-import {type FieldKey, fieldKeys, fields, type ScenarioInput} from "./fields.js";
+import {displayCurrency, USD} from "../text/currency.js";
+import {formatCount, formatDelta, formatExact, formatPercent} from "../text/format.js";
+import {type Amounts, sizesIn} from "./field-kinds.js";
+import {type FieldKey, fieldKeys, fields, type Scenario, type ScenarioInput} from "./fields.js";
+import {amountLabel} from "./forms/amount-labels.js";
 import {fieldText, shownValue} from "./link.js";
 import {changedFields, completeScenario} from "./scenario.js";
 
@@ -18,8 +22,39 @@ export function describeChanges(baseline: ScenarioInput, input: ScenarioInput, c
   });
   const isChanged = (key: FieldKey) =>
     key in isSet && key !== "clusters" && key !== "machines" && fieldText(key, before) !== fieldText(key, after);
-  const settings = fieldKeys
-    .filter(isChanged)
-    .map((key) => `${fields[key].label}: ${shownValue(key, after) || "none"}`);
+  const settings = fieldKeys.filter(isChanged).map((key) => `${fields[key].label}: ${describeValue(key, after)}`);
   return [...sizes, ...settings];
+}
+
+/** Returns the value of a setting in words, without the syntax of links and flags. */
+export function describeValue(key: FieldKey, scenario: Scenario): string {
+  const value = scenario[key];
+  if (typeof value === "boolean") return value ? "on" : "off";
+  return (
+    describeStructured(key, scenario) || (typeof value === "object" ? "none" : shownValue(key, scenario) || "none")
+  );
+}
+
+function describeStructured(key: FieldKey, scenario: Scenario): string {
+  if (key === "classes" || key === "milestones") return shownValue(key, scenario);
+  if (key === "residency") return scenario.residency.join(", ");
+  if (key === "regions" || key === "environments") return describeShares(scenario[key]);
+  if (key === "currency") {
+    const currency = displayCurrency(scenario);
+    return currency === USD ? USD.code : `${currency.code} (${formatExact(currency.rate)} per USD)`;
+  }
+  if (key === "ownHosts") {
+    const hosts = sum(sizesIn(scenario.ownHosts), (size) => size.hosts);
+    return hosts ? formatCount(hosts, "hosts") : "";
+  }
+  if (fields[key].type !== "amounts") return "";
+
+  const amounts = Object.entries(scenario[key] as Amounts);
+  return amounts.map(([name, amount]) => `${amountLabel(key, name)} ${formatExact(amount)}`).join(", ");
+}
+
+/** Lists names, with their shares unless all shares are equal. */
+function describeShares(parts: readonly {readonly name: string; readonly share?: number}[]): string {
+  const isEven = new Set(parts.map(({share}) => share)).size === 1;
+  return parts.map(({name, share = 0}) => (isEven ? name : `${name} ${formatPercent(share)}`)).join(", ");
 }

@@ -1,0 +1,108 @@
+/** Selects that ask one question and set several fields: provider, platform, control plane type and growth model. */
+
+import {hostedFlavours, platformIds} from "../../lib/catalog/vocabulary.js";
+import {fields, type Scenario} from "../../lib/scenario/fields.js";
+import type {Changes, Option} from "../../lib/scenario/forms/form.js";
+import {type GrowthModel, growthModelNames, growthModelOf} from "../../lib/scenario/forms/growth-model.js";
+import {optionText} from "../../lib/scenario/link.js";
+import {runsOn, runsOnChoices} from "../../lib/scenario/runs-on.js";
+import {platformIdOf} from "../../lib/sizing/platform.js";
+import {upperFirst} from "../../lib/text/format.js";
+import type {SelectOptions} from "../inputs.js";
+
+/** Offers each provider, and each cloud with its managed Kubernetes. Leaving a managed service resets everything that it set. */
+const provider: SelectOptions = {
+  label: fields.provider.label,
+  help: "The Cluster API provider that creates the machines.",
+  state: ({scenario}) => ({
+    options: runsOnChoices.map(({id, name}) => [id, name.replace(/^another/, upperFirst)]),
+    value: runsOn(scenario).id
+  }),
+  toChanges(value, {scenario}) {
+    const resets = Object.fromEntries(Object.keys(runsOn(scenario).input).map((key) => [key, undefined]));
+    return {...resets, priceBook: undefined, ...runsOnChoices.find(({id}) => id === value)?.input};
+  }
+};
+
+interface PlatformChoice {
+  readonly id: string;
+  readonly name: string;
+  readonly platform: Scenario["platform"];
+  readonly edition?: Scenario["edition"];
+}
+
+/** Each NKP edition is a platform of its own, so that the edition is asked only once. */
+const platformChoices = platformIds.flatMap((id): PlatformChoice[] => {
+  const name = optionText(fields.platform, id);
+  if (id !== "nkp") return [{id, name, platform: id, ...(id === "nkp-starter" && {edition: "starter"})}];
+  return [
+    {id: "nkp-pro", name: "NKP Pro", platform: id, edition: "pro"},
+    {id: "nkp-ultimate", name: "NKP Ultimate", platform: id, edition: "ultimate"}
+  ];
+});
+
+function findPlatformChoice(scenario: Scenario): PlatformChoice | undefined {
+  const id = platformIdOf(scenario);
+  return platformChoices.find(({platform, edition}) => platform === id && edition === scenario.edition);
+}
+
+/** Whether a link or a file has set an NKP edition that the platform select cannot show. */
+export const hasSeparateEdition = (scenario: Scenario): boolean =>
+  scenario.edition !== "none" && !findPlatformChoice(scenario);
+
+const platform: SelectOptions = {
+  label: fields.platform.label,
+  help: fields.platform.help,
+  state({scenario}) {
+    const auto = platformIdOf({...scenario, platform: "auto", edition: "none"});
+    const options: Option[] = [
+      ["auto", `${optionText(fields.platform, auto).replace(/ Pro or Ultimate$/, "")} (auto)`],
+      ...platformChoices.map(({id, name}): Option => [id, name])
+    ];
+    const value = findPlatformChoice(scenario)?.id ?? scenario.platform;
+    if (value === "nkp") options.push([value, optionText(fields.platform, value)]);
+
+    const isSameSize = /^nkp-(pro|ultimate)$/.test(value) && scenario.basis === "demand";
+    const note = "Calculated sizing is the same for Pro and Ultimate. Their cluster limits and Guide sizing differ.";
+    return {options, value, note: isSameSize ? note : ""};
+  },
+  toChanges(value) {
+    const choice = platformChoices.find(({id}) => id === value);
+    return {platform: choice?.platform, edition: choice?.edition};
+  }
+};
+
+/** Without cluster profiles, this also decides whether workload clusters have control plane machines. */
+const controlPlaneType: SelectOptions = {
+  label: fields.hostedControlPlanes.label,
+  help: "Where the workload clusters' control planes run: on their own machines, in a cloud service, or as pods on the management cluster.",
+  state({scenario: {hostedControlPlanes, controlPlaneMachines, classes}}) {
+    const types = ["managed", ...hostedFlavours].map((id): Option => [id, optionText(fields.hostedControlPlanes, id)]);
+    if (classes.length) {
+      const note = "Applies to cluster profiles with 0 control plane machines.";
+      return {options: types, value: hostedControlPlanes, note};
+    }
+    const options: Option[] = [["machines", "Machines in each cluster"], ...types];
+    return {options, value: controlPlaneMachines ? "machines" : hostedControlPlanes};
+  },
+  toChanges: (value): Changes => ({
+    hostedControlPlanes: hostedFlavours.find((id) => id === value),
+    controlPlaneMachines: value === "managed" ? 0 : undefined
+  })
+};
+
+const growthModel: SelectOptions = {
+  label: fields.mode.label,
+  help: "How the fleet grows: by a percentage, to a target cluster count, by a fixed number of clusters, or through dated milestones.",
+  state: ({scenario}) => ({options: Object.entries(growthModelNames), value: growthModelOf(scenario)}),
+  toChanges(value, {scenario}) {
+    const model = value as GrowthModel;
+    const reset = {to: undefined, growthPercent: undefined, mode: undefined};
+    if (model === "target") return {...reset, to: Math.min(fields.to.max, 2 * scenario.clusters)};
+    // A period that was chosen for a number of clusters must not make the default rate monthly.
+    if (model === "compound") return {...reset, ...(scenario.clustersPercent === "auto" && {per: undefined})};
+    return {...reset, mode: model};
+  }
+};
+
+export const combinedSelects = {provider, platform, hostedControlPlanes: controlPlaneType, mode: growthModel};

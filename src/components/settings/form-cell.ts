@@ -1,0 +1,77 @@
+/** Renders one cell of a form: a text box, a select or a group of checkboxes, with its caption. */
+
+import {type Column, joinChecked, type Option, splitChecked} from "../../lib/scenario/forms/form.js";
+import {el} from "../dom.js";
+import {setOptions} from "../inputs.js";
+
+export interface FormCell {
+  readonly element: HTMLElement;
+  /** The element that receives the focus and is marked if it is invalid. */
+  readonly control: HTMLElement;
+  readonly read: () => string;
+  /** Updates the cell in place, so that it keeps the focus. */
+  readonly update: (column: Column, text: string, accessibleName: string) => void;
+}
+
+type Control = Pick<FormCell, "control" | "read"> & {
+  readonly write: (column: Column, text: string) => void;
+  readonly extra?: HTMLElement;
+};
+
+export function formCell({control: kind}: Column): FormCell {
+  const {control, read, write, extra} = kind === "select" ? select() : kind === "checkboxes" ? checkboxes() : textBox();
+  const caption = el("span", "caption");
+  const element = el(kind === "checkboxes" ? "div" : "label", "cell", caption, control, extra);
+
+  function update(column: Column, text: string, accessibleName: string): void {
+    const {label, width = 1} = column;
+    caption.textContent = label;
+    control.ariaLabel = accessibleName;
+    element.classList.toggle("full", width === "full");
+    element.style.setProperty("--width", String(width === "full" ? 1 : width));
+    write(column, text);
+  }
+  return {element, control, read, update};
+}
+
+let datalistCount = 0;
+
+function textBox(): Control {
+  const control = el("input", {type: "text", autocomplete: "off", spellcheck: "false"});
+  const suggestions = el("datalist", {id: `suggestions-${++datalistCount}`});
+  const write = ({options = [], placeholder = ""}: Column, text: string) => {
+    if (control.value !== text) control.value = text;
+    control.placeholder = placeholder;
+    setOptions(suggestions, options);
+    if (options.length) control.setAttribute("list", suggestions.id);
+    else control.removeAttribute("list");
+  };
+  return {control, read: () => control.value, write, extra: suggestions};
+}
+
+/** A value that is not among the options, such as another provider's quota, is listed under its own name. */
+function select(): Control {
+  const control = el("select", "");
+  const write = ({options = []}: Column, text: string) => {
+    const unlisted: Option[] = options.some(([value]) => value === text) ? [] : [[text, text]];
+    setOptions(control, [...options, ...unlisted]);
+    control.value = text;
+    control.title = control.selectedOptions[0]?.text ?? "";
+  };
+  return {control, read: () => control.value, write};
+}
+
+function checkboxes(): Control {
+  const control = el("div", {class: "checkboxes", role: "group"});
+  const boxes = () => [...control.querySelectorAll("input")];
+  const valuesOf = (inputs: readonly HTMLInputElement[]) => joinChecked(inputs.map(({value}) => value));
+
+  const write = ({options = []}: Column, text: string) => {
+    if (valuesOf(boxes()) !== joinChecked(options.map(([value]) => value))) {
+      const labels = options.map(([value, name]) => el("label", "", el("input", {type: "checkbox", value}), name));
+      control.replaceChildren(...labels);
+    }
+    for (const box of boxes()) box.checked = splitChecked(text).includes(box.value);
+  };
+  return {control, read: () => valuesOf(boxes().filter(({checked}) => checked)), write};
+}

@@ -1,0 +1,149 @@
+/** Renders the form of a structured setting. Invalid rows stay as they were typed, and the plan keeps the last valid value. */
+
+import {type Cell, type Form, type FormContext, FormError, type Row} from "../../lib/scenario/forms/form.js";
+import {button, el} from "../dom.js";
+import {type ApplyChanges, errorMessage, type FieldInput, TYPING_PAUSE_MS} from "../inputs.js";
+import {type FormCell, formCell} from "./form-cell.js";
+
+export function formEditor(form: Form, help: string, apply: ApplyChanges): FieldInput {
+  const {label, layout, list} = form;
+  const body = el("div", "form-rows");
+  const hint = el("small", form.hint ? "hint" : "help", help);
+  const message = errorMessage();
+  const add = list && button(`Add ${list.noun}`, addRow, "add");
+
+  let context: FormContext;
+  let rows: readonly Row[] = [];
+  const cells: FormCell[][] = [];
+  /** The rows of the scenario when it was last shown. The form is reloaded only if something else changes them. */
+  let savedRows = "";
+  let isApplying = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** Applies the rows to the scenario, and returns the error if they are invalid. */
+  function applyRows(): FormError | undefined {
+    clearTimeout(timer);
+    isApplying = true;
+    try {
+      const problem = apply(form.toChanges(rows, context));
+      return problem ? new FormError(problem) : undefined;
+    } catch (error) {
+      if (error instanceof FormError) return error;
+      throw error;
+    } finally {
+      isApplying = false;
+    }
+  }
+
+  function showError(error: FormError | undefined, edited?: Cell): void {
+    message.textContent = error ? `${error.message} The plan keeps the last valid value.` : "";
+    const invalid = error && (error.cell ?? edited);
+    for (const [row, line] of cells.entries()) {
+      const columns = form.columns(context, rows, row);
+      for (const [index, {control}] of line.entries()) {
+        const isInvalid = invalid?.row === row && invalid.column === columns[index]?.name;
+        control.ariaInvalid = isInvalid ? "true" : null;
+      }
+    }
+  }
+
+  function createCell(row: number, index: number): FormCell {
+    const column = () => form.columns(context, rows, row)[index] ?? {name: "", label: ""};
+    const cell = formCell(column());
+    let isEdited = false;
+
+    const record = () => {
+      isEdited = true;
+      rows = rows.with(row, {...rows[row], [column().name]: cell.read()});
+    };
+    const finish = () => {
+      if (!cells[row]?.includes(cell)) return; // removing a focused cell also fires these events
+      record();
+      isEdited = false;
+      const edited = {row, column: column().name};
+      rows = form.afterEdit?.(rows, row) ?? rows;
+      render();
+      showError(applyRows(), edited);
+    };
+    cell.element.addEventListener("input", () => {
+      record();
+      clearTimeout(timer);
+      // An error waits until the user leaves the cell, because more text may follow.
+      if (cell.read().trim()) timer = setTimeout(() => applyRows() || showError(undefined), TYPING_PAUSE_MS);
+    });
+    cell.element.addEventListener("change", finish);
+    cell.element.addEventListener("focusout", () => isEdited && finish());
+    return cell;
+  }
+
+  function createRow(line: readonly FormCell[], row: number): HTMLElement {
+    const elements = line.map(({element}) => element);
+    if (!list) return el("div", "form-row", el("div", "cells", elements));
+
+    const remove = button("×", () => removeRow(row), "quiet");
+    remove.ariaLabel = `Remove ${list.noun} ${row + 1}`;
+    return el("div", "form-row", el("div", "cells", elements), remove);
+  }
+
+  /** Shows the rows. Existing cells are reused, so that they keep the focus. */
+  function render(): void {
+    cells.splice(rows.length);
+    for (const surplus of [...body.children].slice(rows.length)) surplus.remove();
+
+    for (const [row, texts] of rows.entries()) {
+      const columns = form.columns(context, rows, row);
+      if (cells[row]?.length !== columns.length) {
+        const line = columns.map((_, index) => createCell(row, index));
+        const previous = body.children[row];
+        cells[row] = line;
+        if (previous) previous.replaceWith(createRow(line, row));
+        else body.append(createRow(line, row));
+      }
+      for (const [index, column] of columns.entries()) {
+        const name = list ? `${column.label} of ${list.noun} ${row + 1}` : column.label;
+        cells[row]?.[index]?.update(column, texts[column.name] ?? "", name);
+      }
+    }
+
+    for (const remove of body.querySelectorAll("button")) remove.disabled = rows.length === list?.least;
+    if (add) add.disabled = rows.length >= list.most;
+    if (form.hint) hint.textContent = form.hint(context);
+  }
+
+  function replaceRows(next: readonly Row[]): void {
+    rows = next;
+    render();
+    showError(applyRows());
+  }
+
+  function addRow(): void {
+    const firstNew = rows.length;
+    replaceRows(list?.add(rows, context) ?? rows);
+    cells[firstNew]?.[0]?.control.focus();
+  }
+
+  function removeRow(row: number): void {
+    const remaining = rows.toSpliced(row, 1);
+    replaceRows(list?.afterRemove?.(remaining) ?? remaining);
+    add?.focus();
+  }
+
+  function show(next: FormContext): void {
+    context = next;
+    const saved = form.toRows(context);
+    const isReplaced = JSON.stringify(saved) !== savedRows && !isApplying;
+    savedRows = JSON.stringify(saved);
+    if (isReplaced) {
+      clearTimeout(timer);
+      rows = saved;
+    }
+    render();
+    if (isReplaced) showError(undefined);
+  }
+
+  const title = el("span", "form-title", label);
+  const parts = layout === "inline" ? [title, body, hint] : [title, hint, body, add];
+  const element = el("div", {class: `form as-${layout}`, role: "group", "aria-label": label}, parts, message);
+  if (!form.hint) element.title = help;
+  return Object.assign(element, {show});
+}

@@ -1,0 +1,171 @@
+/** The contents of the Settings drawer: the common inputs first, and the rest in folded groups. */
+
+import type {Catalog} from "../../lib/catalog/tables.js";
+import {describeValue} from "../../lib/scenario/describe-changes.js";
+import {type FieldKey, fields, fieldsOf, type Group, groups} from "../../lib/scenario/fields.js";
+import {amountForms} from "../../lib/scenario/forms/amount-forms.js";
+import {fleetForms} from "../../lib/scenario/forms/fleet-forms.js";
+import type {Form, FormContext} from "../../lib/scenario/forms/form.js";
+import {whyIrrelevant} from "../../lib/scenario/forms/relevance.js";
+import {unitForms} from "../../lib/scenario/forms/unit-forms.js";
+import {bookOfScenario, changedFields, completeScenario} from "../../lib/scenario/scenario.js";
+import {button, el} from "../dom.js";
+import {type ApplyChanges, type FieldInput, fieldInput, type SelectOptions, selectInput} from "../inputs.js";
+import {withListFile} from "../lists.js";
+import {withPrices} from "../prices.js";
+import type {ScenarioStore} from "../scenario/store.js";
+import {combinedSelects, hasSeparateEdition} from "./combined-selects.js";
+import {formEditor} from "./form-editor.js";
+
+/** The inputs at the top of the drawer, in blocks of related settings. */
+const commonBlocks: readonly (readonly FieldKey[])[] = [
+  ["provider", "platform", "edition", "hostedControlPlanes", "basis", "headroomPercent"],
+  ["mode", "growthPercent", "to", "clustersNumber", "milestones", "by"],
+  ["centraliseMetrics", "objectRetentionDays"],
+  ["regions"],
+  ["hosts", "free"],
+  ["currency"]
+];
+
+/** Fields that are edited through the input of another field. */
+const editedWith: Partial<Record<FieldKey, FieldKey>> = {clustersPercent: "growthPercent", per: "mode"};
+const inInputBar: readonly FieldKey[] = ["clusters", "machines"];
+
+const forms: Partial<Record<FieldKey, Form>> = {...amountForms, ...fleetForms, ...unitForms};
+const selects: Partial<Record<FieldKey, SelectOptions>> = combinedSelects;
+
+/** Descriptions for forms without a hint. The help of these fields describes the syntax of flags and links. */
+const formHelp: Partial<Record<FieldKey, string>> = {
+  regions: "Each region's share of the fleet. The first region hosts the global tier.",
+  growthPercent: "Growth in workload clusters. Use a negative rate for a shrinking fleet.",
+  currency: "Prices are in USD. Costs are converted at this rate for display.",
+  residency: "The workload clusters in these regions are never managed from another region."
+};
+
+const importButtons = {
+  classes: "Import cluster list",
+  ownHosts: "Import host list",
+  milestones: "Import spreadsheet"
+};
+
+export interface SettingsPanel {
+  readonly element: HTMLElement;
+  /** Brings the inputs up to date with the scenario. */
+  readonly show: () => void;
+  /** Unfolds the input of a field and focuses it. */
+  readonly focus: (key: FieldKey) => void;
+}
+
+interface Setting {
+  readonly element: HTMLElement;
+  readonly input: FieldInput;
+  readonly note: HTMLElement;
+}
+
+export function settingsPanel(store: ScenarioStore): SettingsPanel {
+  const settings = new Map<FieldKey, Setting>();
+  /** The settings that a link or a search has asked for. They stay visible even if they have no effect. */
+  const requested = new Set<FieldKey>();
+  const changed = el("ul", {class: "changes", "aria-label": "Changed settings"});
+  const changedTitle = el("summary", "");
+  const showsAll = el("input", {type: "checkbox"});
+  const showsHelp = el("input", {type: "checkbox"});
+  let catalog: Catalog = store.catalog;
+
+  function addSetting(key: FieldKey): HTMLElement {
+    const input = createInput(key, (changes) => store.trySet(changes));
+    const note = el("small", "note");
+    const element = el("div", "setting", input, note);
+    settings.set(key, {element, input, note});
+    return element;
+  }
+
+  function foldedGroup(group: Group): HTMLElement {
+    const keys = fieldsOf(group).filter((key) => !settings.has(key) && !editedWith[key] && !inInputBar.includes(key));
+    return el("details", "", el("summary", "", group), keys.map(addSetting));
+  }
+
+  function show(): void {
+    const input = store.value;
+    const scenario = completeScenario(input, store.catalog);
+    const hasBook = catalog.prices?.id === scenario.priceBook;
+    const context: FormContext = {scenario, input, catalog: hasBook ? catalog : store.catalog};
+    const set = changedFields(input, store.catalog);
+
+    for (const [key, setting] of settings) {
+      const reason = whyIrrelevant(key, context);
+      const isWanted = showsAll.checked || key in set || requested.has(key);
+      setting.input.show(context);
+      setting.note.textContent = reason && `No effect on this plan. ${reason}`;
+      setting.element.hidden = key === "edition" ? !hasSeparateEdition(scenario) : Boolean(reason) && !isWanted;
+    }
+    for (const part of element.querySelectorAll<HTMLElement>(":scope > details:has(.setting), .block"))
+      part.hidden = !part.querySelector(".setting:not([hidden])");
+
+    showChanged(Object.keys(set) as FieldKey[], context);
+    if (!hasBook) loadPrices();
+  }
+
+  /** Loads the price book, which provides the cloud regions and the prices that can be overridden. */
+  async function loadPrices(): Promise<void> {
+    const loaded = await withPrices(store.catalog, store.value).catch(() => undefined); // the page reports a failure
+    if (loaded?.prices?.id !== bookOfScenario(store.value) || loaded === catalog) return;
+    catalog = loaded;
+    show();
+  }
+
+  function showChanged(keys: readonly FieldKey[], {scenario}: FormContext): void {
+    const items = keys.map((key) => {
+      const {label} = fields[key];
+      const reset = () => {
+        store.set({[key]: undefined}, `Reset to default: ${label}.`);
+        changedTitle.focus();
+      };
+      const remove = Object.assign(button("×", reset, "quiet"), {ariaLabel: `Reset ${label}`});
+      return el("li", "", `${label}: `, el("b", "", describeValue(key, scenario)), " ", remove);
+    });
+    changedTitle.textContent = `Changed from the defaults (${keys.length})`;
+    changed.replaceChildren(...items);
+  }
+
+  function focus(wanted: FieldKey): void {
+    const key = wanted === "edition" ? "platform" : (editedWith[wanted] ?? wanted);
+    requested.add(key);
+    show();
+
+    const setting = settings.get(key)?.element;
+    setting?.closest("details")?.setAttribute("open", "");
+    setting?.scrollIntoView({block: "start"});
+    setting?.querySelector<HTMLElement>("input:not([hidden]), select, button")?.focus();
+  }
+
+  const blocks = commonBlocks.map((keys) => el("div", "block", keys.map(addSetting)));
+  const element = el(
+    "div",
+    "settings",
+    el("div", "common", blocks),
+    groups.map(foldedGroup),
+    el("details", "", changedTitle, changed),
+    el(
+      "p",
+      "view-options",
+      el("label", "", showsHelp, "Show descriptions"),
+      el("label", "", showsAll, "Show settings that have no effect on this plan")
+    )
+  );
+  showsAll.addEventListener("change", show);
+  showsHelp.addEventListener("change", () => element.classList.toggle("with-help", showsHelp.checked));
+  return {element, show, focus};
+}
+
+function createInput(key: FieldKey, apply: ApplyChanges): FieldInput {
+  const select = selects[key];
+  if (select) return selectInput(select, apply);
+
+  const form = forms[key];
+  if (!form) return fieldInput(key, apply);
+
+  const editor = formEditor(form, formHelp[key] ?? fields[key].help, apply);
+  const canImport = key === "classes" || key === "ownHosts" || key === "milestones";
+  return canImport ? withListFile(key, importButtons[key], editor, apply) : editor;
+}

@@ -1,0 +1,159 @@
+/** The forms of settings that hold numbers by name: a box per name if there are few names, and otherwise a list of rows. */
+
+import {cross} from "d3-array";
+import type {PriceBook} from "../../catalog/price-books.js";
+import {formatQuantity} from "../../text/format.js";
+import type {Amounts, AmountsField} from "../field-kinds.js";
+import {fields} from "../fields.js";
+import {amountBounds} from "../parse.js";
+import {amountLabels} from "./amount-labels.js";
+import {checkedChange, type Form, type FormContext, numberText, type Option, readCell} from "./form.js";
+
+type BoxesKey = keyof typeof amountLabels;
+type ListKey = "components" | "quota" | "quotaEach" | "regionRtt" | "prices";
+
+function boxesForm(key: BoxesKey, hint: string): Form {
+  const field: AmountsField = fields[key];
+  const labels = Object.entries(amountLabels[key]);
+  return {
+    label: field.label,
+    layout: "cards",
+    hint: () => hint,
+    columns: () => labels.map(([name, label]) => ({name, label})),
+    toRows: ({scenario}) => [Object.fromEntries(labels.map(([name]) => [name, numberText(scenario[key][name])]))],
+    toChanges(rows) {
+      const entries = labels.flatMap(([name, label]) => {
+        const unit = field.unit ?? field.spoken?.[name]?.[0] ?? "";
+        const options = {...amountBounds(field, name), unit};
+        const value = readCell(rows, {row: 0, column: name}, `${field.label}: ${label}`, options);
+        return value === undefined ? [] : [[name, value] as const];
+      });
+      return checkedChange(key, Object.fromEntries(entries));
+    }
+  };
+}
+
+interface ListOptions {
+  readonly noun: string;
+  readonly nameLabel: string;
+  readonly valueLabel: string;
+  readonly hint: string;
+  /** Returns the names that a row can have. */
+  readonly names: (context: FormContext) => readonly Option[];
+  /** The value of a new row. A row without a value is ignored. */
+  readonly initial?: string;
+}
+
+function listForm(key: ListKey, {noun, nameLabel, valueLabel, hint, names, initial = ""}: ListOptions): Form {
+  const field: AmountsField = fields[key];
+  return {
+    label: field.label,
+    layout: "table",
+    hint: () => hint,
+    list: {noun, most: field.most, add: (rows) => [...rows, {name: "", value: initial}]},
+    columns(context, rows, index) {
+      const taken = new Set(rows.toSpliced(index, 1).map(({name}) => name));
+      const options: Option[] = [["", "Select…"], ...names(context).filter(([name]) => !taken.has(name))];
+      return [
+        {name: "name", label: nameLabel, control: "select", options, width: 3},
+        {name: "value", label: valueLabel}
+      ];
+    },
+    toRows: ({scenario}) =>
+      Object.entries(scenario[key] as Amounts).map(([name, value]) => ({name, value: numberText(value)})),
+    toChanges(rows) {
+      const entries = rows.flatMap(({name = ""}, row) => {
+        const options = {...amountBounds(field, name), unit: field.unit ?? ""};
+        const value = readCell(rows, {row, column: "value"}, `${field.label}, row ${row + 1}: ${valueLabel}`, options);
+        return name && value !== undefined ? [[name, value] as const] : [];
+      });
+      return checkedChange(key, Object.fromEntries(entries));
+    }
+  };
+}
+
+/** Lists the provider's quotas. With `byRegion`, a regional quota is also listed once for each region. */
+function quotaNames({scenario, catalog}: FormContext, byRegion: boolean): Option[] {
+  const {provider, regions} = scenario;
+  const quotas = catalog.providerLimits.filter((row) => row.provider === provider && row.remedy && row.against);
+  return quotas.flatMap(({id, limit, against}): Option[] => {
+    const isRegional = byRegion && regions.length > 1 && against.endsWith("-per-region");
+    const regional = isRegional ? regions.map(({name}): Option => [`${id}@${name}`, `${limit} (${name} only)`]) : [];
+    return [[id, limit], ...regional];
+  });
+}
+
+export const hasQuotas = (context: FormContext): boolean => quotaNames(context, false).length > 0;
+
+/** Lists each pair of regions once, in the order in which the scenario already names it. */
+function regionPairs({scenario: {regions, regionRtt}}: FormContext): Option[] {
+  const pairs = cross(regions, regions).filter(([a, b]) => regions.indexOf(a) < regions.indexOf(b));
+  return pairs.map(([{name: a}, {name: b}]) => [`${b}/${a}` in regionRtt ? `${b}/${a}` : `${a}/${b}`, `${a} and ${b}`]);
+}
+
+function priceNames(book: PriceBook | undefined): Option[] {
+  if (!book) return [];
+  const inputs = [...book.host, ...book.traffic].map(
+    ({id, label, likely, unit}): Option => [id, `${label}: ${formatQuantity(likely, unit, String)}`]
+  );
+  const prices = [...book.instances, ...book.services].map(({id, item, region, term, above, usd, unit}): Option => {
+    const name = [item, region !== "all" && region, term, above > 0 && `above ${above}`].filter(Boolean).join(", ");
+    return [id, `${name}: ${formatQuantity(usd, unit)}`];
+  });
+  return [...prices, ...inputs];
+}
+
+export const amountForms: Readonly<Record<BoxesKey | ListKey, Form>> = {
+  free: boxesForm("free", "Unused capacity in each region, with one host down. Fill in what you know."),
+  machineSizes: boxesForm(
+    "machineSizes",
+    "Used for quotas and licenses. The defaults are 8 vCPU and 32 GiB per worker, and half of that per control plane machine."
+  ),
+  hostedFigures: boxesForm("hostedFigures", "Per hosted control plane. An empty box uses the published value."),
+  tenants: boxesForm("tenants", "Additional objects that the management cluster stores for each workload cluster."),
+  ownTenant: boxesForm("ownTenant", "Load from your own operators. An empty box uses an estimate."),
+  ownNodes: boxesForm("ownNodes", "Your running management cluster. A health check snapshot fills in these values."),
+  measured: boxesForm("measured", "Measured value divided by predicted value. An empty box means 1."),
+  licences: boxesForm("licences", "USD per year. One core equals 2 vCPU."),
+  ownCosts: boxesForm("ownCosts", "USD per month, for costs that the price book does not cover."),
+  oneTimeCosts: boxesForm("oneTimeCosts", "USD, for upfront costs that the price book does not cover."),
+  components: listForm("components", {
+    noun: "component",
+    nameLabel: "Component",
+    valueLabel: "Instances",
+    hint: "Per management cluster. Enter 0 to remove a component from the platform.",
+    names: ({catalog}) =>
+      catalog.components
+        .map(({id, label}): Option => [id, id.startsWith("nkp-") && !/NKP/.test(label) ? `NKP: ${label}` : label])
+        .sort(([, a], [, b]) => a.localeCompare(b, "en")),
+    initial: "1"
+  }),
+  quota: listForm("quota", {
+    noun: "quota",
+    nameLabel: "Quota",
+    valueLabel: "Limit",
+    hint: "Your account's quotas replace the provider's defaults.",
+    names: (context) => quotaNames(context, true)
+  }),
+  quotaEach: listForm("quotaEach", {
+    noun: "usage override",
+    nameLabel: "Quota",
+    valueLabel: "Usage",
+    hint: "Usage per cluster or machine, if it differs from the provider's template. Enter 0 for a shared resource, such as a VPC.",
+    names: (context) => quotaNames(context, false)
+  }),
+  regionRtt: listForm("regionRtt", {
+    noun: "region pair",
+    nameLabel: "Regions",
+    valueLabel: "RTT (ms)",
+    hint: "Other pairs are estimated from their distance.",
+    names: regionPairs
+  }),
+  prices: listForm("prices", {
+    noun: "price override",
+    nameLabel: "Item and list value",
+    valueLabel: "Your value",
+    hint: "Prices are in USD. You can also edit them on the Cost page.",
+    names: ({catalog}) => priceNames(catalog.prices)
+  })
+};

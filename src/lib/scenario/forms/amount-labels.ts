@@ -1,0 +1,70 @@
+/** Names the numbers in settings such as machine sizes and other recurring costs. */
+
+import {demandFigures, measurableFigures} from "../../catalog/vocabulary.js";
+
+/** The label of each name, for the settings with a fixed set of names. */
+export const amountLabels = {
+  free: {vcpu: "vCPU", memoryGiB: "RAM (GiB)", diskTB: "Disk (TB)", hosts: "Hosts"},
+  machineSizes: {
+    workerVcpu: "Worker vCPU",
+    workerGiB: "Worker RAM (GiB)",
+    controlPlaneVcpu: "Control plane vCPU",
+    controlPlaneGiB: "Control plane RAM (GiB)"
+  },
+  hostedFigures: {
+    pods: "Pods",
+    cores: "CPU (cores)",
+    memoryGiB: "RAM (GiB)",
+    storageGB: "Disk (GB)",
+    balancers: "Load balancers",
+    volumes: "Volumes",
+    nodeVolumes: "Max volumes per node"
+  },
+  tenants: {
+    "argo-cd": "Argo CD",
+    flux: "Flux",
+    fleet: "Rancher Fleet",
+    ocm: "Open Cluster Management",
+    own: "Custom operators"
+  },
+  ownTenant: {
+    meanKB: "Average object size (kB)",
+    crds: "CRDs",
+    watchers: "Watches per cluster",
+    seconds: "Reconcile time (s)",
+    workers: "Concurrent reconciles"
+  },
+  ownNodes: {
+    controlPlanes: "Control plane nodes",
+    workers: "Workers",
+    controlPlaneVcpu: "Control plane vCPU",
+    workerVcpu: "Worker vCPU",
+    controlPlaneGiB: "Control plane RAM (GiB)",
+    workerGiB: "Worker RAM (GiB)",
+    etcdQuotaGiB: "etcd quota (GiB)",
+    workloadClusters: "Workload clusters"
+  },
+  measured: Object.fromEntries(measurableFigures.map((name) => [name, demandFigures[name].label])),
+  licences: {
+    fleetVcpu: "Per fleet worker vCPU",
+    fleetCore: "Per fleet worker core",
+    managementVcpu: "Per management vCPU",
+    managementCore: "Per management core"
+  },
+  ownCosts: {
+    licences: "Licenses",
+    support: "Software support",
+    "prism-central": "Prism Central",
+    backups: "Backups",
+    logs: "Logs",
+    "load-balancers": "Load balancers",
+    staff: "Staff"
+  },
+  oneTimeCosts: {network: "Network", racks: "Racks", installation: "Installation"}
+} satisfies Record<string, Readonly<Record<string, string>>>;
+
+/** Returns the label of a name in a setting, or the name itself if it has none. */
+export function amountLabel(key: string, name: string): string {
+  const labels: Readonly<Record<string, Readonly<Record<string, string>>>> = amountLabels;
+  return Object.entries(labels[key] ?? {}).find(([other]) => other === name)?.[1] ?? name;
+}

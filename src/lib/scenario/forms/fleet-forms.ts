@@ -1,0 +1,318 @@
+/** The forms of the lists that describe a fleet: regions, cluster profiles, environments, milestones and existing hosts. */
+
+import {formatCount} from "../../text/format.js";
+import {
+  type ClassDraft,
+  type Draft,
+  draftProblem,
+  freeName,
+  fromClassDrafts,
+  fromDrafts,
+  nextDraft,
+  shareProblem,
+  toClassDrafts,
+  toDrafts,
+  withEqualShares
+} from "../drafts.js";
+import {nameInSize, type Region, sizesIn} from "../field-kinds.js";
+import {fields, type Scenario} from "../fields.js";
+import {fromDrafts as readMilestoneRows} from "../milestones.js";
+import {controlPlanes, parseField, sumOfClasses} from "../parse.js";
+import {
+  type Changes,
+  type Column,
+  checkedChange,
+  type Form,
+  FormError,
+  joinChecked,
+  numberText,
+  type Option,
+  optionsOf,
+  type Row,
+  readCell,
+  splitChecked
+} from "./form.js";
+
+const asShareDrafts = (rows: readonly Row[]): Draft[] => rows.map((row) => ({name: "", percent: "", ...row}));
+
+/** Scales the shares to 100%. A row without a share gets an equal part. */
+const rebalance = (rows: readonly Row[]): Row[] => withEqualShares(asShareDrafts(rows)).map((draft) => ({...draft}));
+
+const regionsForm: Form = {
+  label: fields.regions.label,
+  layout: "table",
+  list: {
+    noun: "region",
+    least: 1,
+    most: fields.regions.most,
+    add: (rows) => rebalance([...rows, {name: freeName("region", asShareDrafts(rows))}]),
+    afterRemove: rebalance
+  },
+  columns({scenario, catalog}) {
+    const options = catalog.prices?.regions.map(({region, place}): Option => [region, place]) ?? [];
+    const hasPrices = scenario.priceBook !== "onprem" || scenario.regions.some(({priceRegion}) => priceRegion);
+    const priceRegion: Column = {name: "priceRegion", label: "Price region", options, placeholder: "Auto", width: 1.5};
+    return [
+      {name: "name", label: "Name", options, width: 1.5},
+      {name: "percent", label: "Share (%)"},
+      ...(hasPrices ? [priceRegion] : [])
+    ];
+  },
+  toRows: ({scenario}) => toDrafts(scenario.regions).map((draft) => ({...draft})),
+
+  /** A list that is pasted as a name becomes one row per region. */
+  afterEdit(rows, index) {
+    const name = rows[index]?.name ?? "";
+    const read = /[,;]|^\d+$/.test(name) ? parseField(fields.regions, name, "box") : undefined;
+    const listed = read && "value" in read ? (read.value as readonly Region[]) : [];
+    return listed.length > 1 ? rebalance(rows.toSpliced(index, 1, ...listed.map(({name}) => ({name})))) : rows;
+  },
+  toChanges(rows, {scenario}) {
+    const drafts = asShareDrafts(rows).map(({priceRegion, ...draft}) => ({
+      ...draft,
+      ...(priceRegion?.trim() && {priceRegion: priceRegion.trim()})
+    }));
+    const problem = shareProblem(drafts);
+    if (problem) throw new FormError(`${fields.regions.label}: ${problem}`);
+
+    const regions = fromDrafts(drafts);
+    return {...checkedChange("regions", regions), ...followRenames(scenario, "regions", regions)};
+  }
+};
+
+/** Updates the settings that refer to a region or a cluster profile by name, if one was renamed. */
+function followRenames(scenario: Scenario, key: "regions" | "classes", next: readonly {name: string}[]): Changes {
+  const before = scenario[key].map(({name}) => name);
+  if (before.length !== next.length) return {};
+
+  const rename = (name: string) => next[before.indexOf(name)]?.name ?? name;
+  const renameKeys = (amounts: Scenario["quota"], renameKey: (name: string) => string) =>
+    Object.fromEntries(Object.entries(amounts).map(([name, value]) => [renameKey(name), value]));
+  const environments = scenario.environments.map((one) => (one[key] ? {...one, [key]: one[key].map(rename)} : one));
+  const changes = {
+    environments,
+    ...(key === "regions" && {
+      residency: scenario.residency.map(rename),
+      regionRtt: renameKeys(scenario.regionRtt, (pair) => pair.split("/").map(rename).join("/")),
+      quota: renameKeys(scenario.quota, (id) => id.replace(/@(.*)/, (_, region) => `@${rename(region)}`))
+    })
+  };
+  return Object.fromEntries(Object.entries(changes).filter(([, value]) => Object.keys(value).length));
+}
+
+/** The first profile describes the current fleet, so that adding it barely changes the plan. */
+function firstProfile({clusters, machines, controlPlaneMachines, machineDeployments}: Scenario): Row[] {
+  const size = Math.round(machines / clusters);
+  const controlPlane = size < controlPlaneMachines ? 1 : controlPlaneMachines;
+  const workers = size - controlPlane;
+  return toClassDrafts([{name: "standard", clusters, controlPlaneMachines: controlPlane, workers, machineDeployments}]);
+}
+
+const profilesForm: Form = {
+  label: fields.classes.label,
+  layout: "cards",
+  hint({scenario: {classes, clusters, machines}}) {
+    if (!classes.length) return "Use profiles if your clusters differ in size, such as edge sites and data centers.";
+    return `The profiles set the fleet size: ${formatCount(clusters, "clusters")}, ${formatCount(machines, "machines")}.`;
+  },
+  list: {
+    noun: "profile",
+    most: fields.classes.most,
+    add: (rows, {scenario}) => (rows.length ? [...rows, nextDraft(rows as ClassDraft[])] : firstProfile(scenario))
+  },
+  columns: () => [
+    {name: "name", label: "Name"},
+    {name: "clusters", label: "Clusters"},
+    {
+      name: "controlPlaneMachines",
+      label: "Control plane machines",
+      control: "select",
+      options: controlPlanes.map((count) => [String(count), count ? String(count) : "0 (managed or hosted)"])
+    },
+    {name: "workers", label: "Workers per cluster"},
+    {name: "machineDeployments", label: "MachineDeployments"}
+  ],
+  toRows: ({scenario}) => toClassDrafts(scenario.classes),
+  toChanges(rows, {scenario}) {
+    if (!rows.length) return {classes: undefined, ...(scenario.classes.length > 0 && sumOfClasses(scenario.classes))};
+
+    const {label} = fields.classes;
+    const problem = draftProblem(rows as ClassDraft[]);
+    if (problem) throw new FormError(problem.includes(label) ? problem : problem.replace(/^Row/, `${label}, row`));
+    const classes = fromClassDrafts(rows as ClassDraft[]);
+    return {classes, ...followRenames(scenario, "classes", classes)};
+  }
+};
+
+const isByShare = (rows: readonly Row[]): boolean => rows[0]?.unit !== "clusters";
+
+const environmentsForm: Form = {
+  label: fields.environments.label,
+  layout: "cards",
+  hint: () => "List production first. Each environment gets its own management clusters unless it shares them.",
+  list: {
+    noun: "environment",
+    most: fields.environments.most,
+    add(rows) {
+      if (!rows.length)
+        return [
+          {name: "production", percent: "70", unit: "share"},
+          {name: "test", percent: "30", unit: "share"}
+        ];
+      const name = freeName("environment", asShareDrafts(rows));
+      return isByShare(rows)
+        ? rebalance([...rows, {name, unit: "share"}])
+        : [...rows, {name, clusters: "1", unit: "clusters"}];
+    },
+    afterRemove: (rows) => (isByShare(rows) ? rebalance(rows) : rows)
+  },
+  columns({scenario}, rows, index) {
+    const others = rows.toSpliced(index, 1).filter(({sharesWith}) => !sharesWith);
+    const sharing: Option[] = [
+      ["", "Dedicated"],
+      ...others.map(({name = ""}): Option => [name, `Shared with ${name}`])
+    ];
+    const units: Option[] = [
+      ["share", "Share of the fleet"],
+      ["clusters", "Cluster count"]
+    ];
+    const checkboxes = (name: "regions" | "classes", label: string): Column[] => {
+      const options = optionsOf(scenario[name].map((one) => one.name));
+      return options.length > 1 ? [{name, label, control: "checkboxes", options, width: "full"}] : [];
+    };
+    return [
+      {name: "name", label: "Name"},
+      {name: "sharesWith", label: "Management clusters", control: "select", options: sharing},
+      {name: "unit", label: "Sized by", control: "select", options: units},
+      {
+        ...(isByShare(rows) ? {name: "percent", label: "Share (%)"} : {name: "clusters", label: "Clusters"}),
+        placeholder: "Auto"
+      },
+      ...checkboxes("regions", "Only in these regions"),
+      ...checkboxes("classes", "Only these profiles")
+    ];
+  },
+  toRows: ({scenario}) =>
+    scenario.environments.map(({name, share, clusters, regions, classes, sharesWith = ""}) => ({
+      name,
+      sharesWith,
+      unit: clusters ? "clusters" : "share",
+      percent: numberText(share && Number((share * 100).toPrecision(12))),
+      clusters: numberText(clusters),
+      regions: joinChecked(regions),
+      classes: joinChecked(classes)
+    })),
+
+  /** All environments are sized in the same unit. */
+  afterEdit: (rows, index) => rows.map((row) => ({...row, unit: rows[index]?.unit ?? "share"})),
+  toChanges(rows) {
+    const environments = rows.map(({name = "", sharesWith, regions, classes}, row) => {
+      const place = `${fields.environments.label}, row ${row + 1}`;
+      const size = isByShare(rows)
+        ? readCell(rows, {row, column: "percent"}, `${place}: Share`, {min: 0, max: 100, unit: "%"})
+        : readCell(rows, {row, column: "clusters"}, `${place}: Clusters`, fields.clusters);
+      return {
+        name,
+        ...(size !== undefined && (isByShare(rows) ? {share: size / 100} : {clusters: size})),
+        ...(regions && {regions: splitChecked(regions)}),
+        ...(classes && {classes: splitChecked(classes)}),
+        ...(sharesWith && {sharesWith})
+      };
+    });
+    return checkedChange("environments", environments);
+  }
+};
+
+const milestonesForm: Form = {
+  label: fields.milestones.label,
+  layout: "table",
+  hint: () => "In date order. Without a machine count, clusters keep their current size.",
+  list: {noun: "milestone", most: fields.milestones.most, add: (rows) => [...rows, {}]},
+  columns: () => [
+    {name: "date", label: "Date", placeholder: "YYYY-MM", width: 1.3},
+    {name: "clusters", label: "Clusters"},
+    {name: "machines", label: "Machines", placeholder: "Auto"}
+  ],
+  toRows: ({scenario}) =>
+    scenario.milestones.map(({date, clusters, machines}) => ({
+      date: date.replace(/-01$/, ""),
+      clusters: numberText(clusters),
+      machines: numberText(machines)
+    })),
+  toChanges(rows) {
+    const tableRows = rows.map(({date = "", clusters = "", machines = ""}, index) => ({
+      place: `row ${index + 1}`,
+      cells: [date, clusters, machines].map((cell) => cell.trim())
+    }));
+    const read = readMilestoneRows(
+      tableRows.filter(({cells}) => cells.some(Boolean)),
+      {written: "typed"}
+    );
+    if ("problem" in read) throw new FormError(`${fields.milestones.label}, ${read.problem}.`);
+    return {milestones: read.milestones.length ? read.milestones : undefined};
+  }
+};
+
+const {max} = fields.ownHosts;
+const hostColumns = [
+  {name: "hosts", label: "Hosts", min: 1, max, whole: true},
+  {name: "cores", label: "Cores per host", min: 0, max, unit: "cores"},
+  {name: "memoryGiB", label: "RAM per host (GiB)", min: 0, max, unit: "GiB"},
+  {name: "diskTB", label: "Disk per host (TB)", min: 0, max, unit: "TB"},
+  {name: "usedPercent", label: "Utilization (%)", min: 0, max: 100, unit: "%"},
+  {name: "cpuPercent", label: "CPU utilization (%)", min: 0, max: 100, unit: "%"}
+];
+
+const hostsForm: Form = {
+  label: fields.ownHosts.label,
+  layout: "cards",
+  hint: () => "The hosts in each region. Headroom checks whether the plan fits on them, and for how long.",
+  list: {noun: "host size", most: fields.ownHosts.sizes, add: (rows) => [...rows, {}]},
+  columns: () => hostColumns.map(({name, label}) => ({name, label})),
+  toRows: ({scenario}) =>
+    sizesIn(scenario.ownHosts).map((size) =>
+      Object.fromEntries(hostColumns.map(({name}) => [name, numberText(size[name])]))
+    ),
+  toChanges(rows) {
+    const filled = [...rows.keys()].filter((row) => hostColumns.some(({name}) => rows[row]?.[name]?.trim()));
+    const entries = filled.flatMap((row, size) =>
+      hostColumns.flatMap(({name, label, ...options}) => {
+        const cell = {row, column: name};
+        const subject = `${fields.ownHosts.label}, row ${row + 1}: ${label}`;
+        const value = readCell(rows, cell, subject, options);
+        if (value !== undefined) return [[nameInSize(name, size), value] as const];
+
+        if (name === "hosts") throw new FormError(`${subject} is required, such as 4.`, cell);
+        if (rows.some((other) => other[name]?.trim()))
+          throw new FormError(`${subject} is required, because another row has it.`, cell);
+        return [];
+      })
+    );
+    return checkedChange("ownHosts", Object.fromEntries(entries));
+  }
+};
+
+const residencyForm: Form = {
+  label: fields.residency.label,
+  layout: "cards",
+  columns: ({scenario}) => [
+    {
+      name: "regions",
+      label: "Manage these regions only from within the region",
+      control: "checkboxes",
+      options: optionsOf(scenario.regions.map(({name}) => name)),
+      width: "full"
+    }
+  ],
+  toRows: ({scenario}) => [{regions: joinChecked(scenario.residency)}],
+  toChanges: ([row]) => checkedChange("residency", splitChecked(row?.regions))
+};
+
+export const fleetForms = {
+  regions: regionsForm,
+  classes: profilesForm,
+  environments: environmentsForm,
+  milestones: milestonesForm,
+  ownHosts: hostsForm,
+  residency: residencyForm
+} satisfies Record<string, Form>;

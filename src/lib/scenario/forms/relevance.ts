@@ -1,0 +1,78 @@
+/** Finds the settings that have no effect on a plan, so that the site can hide them or say why. */
+
+import type {FieldKey, Scenario} from "../fields.js";
+import {hasQuotas} from "./amount-forms.js";
+import type {FormContext} from "./form.js";
+import {type GrowthModel, growthModelNames, growthModelOf} from "./growth-model.js";
+
+interface Rule {
+  readonly keys: readonly FieldKey[];
+  readonly applies: (scenario: Scenario, context: FormContext) => boolean;
+  readonly reason: string;
+}
+
+const growthRule = (model: GrowthModel, keys: readonly FieldKey[]): Rule => ({
+  keys,
+  applies: (scenario) => growthModelOf(scenario) === model,
+  reason: `Applies only to the growth model "${growthModelNames[model]}".`
+});
+
+const rules: readonly Rule[] = [
+  growthRule("compound", ["growthPercent", "machinesPercent"]),
+  growthRule("target", ["to"]),
+  growthRule("linear", ["clustersNumber", "machinesNumber"]),
+  growthRule("milestones", ["milestones"]),
+  {keys: ["horizon"], applies: ({by}) => by === "none", reason: "The end date sets the planning horizon."},
+  {
+    keys: ["commitment", "architecture", "discountPercent", "managedMetrics", "controlPlaneTier", "extendedSupport"],
+    applies: ({priceBook}) => priceBook !== "onprem",
+    reason: "Applies only to a cloud price book."
+  },
+  {
+    keys: ["controlPlaneTier", "extendedSupport"],
+    applies: ({managedControlPlane}) => managedControlPlane,
+    reason: "Applies only to managed control planes."
+  },
+  {
+    keys: ["hosts", "ownHosts", "free"],
+    applies: ({priceBook}) => priceBook === "onprem",
+    reason: "Applies only on-premises."
+  },
+  {keys: ["free"], applies: ({hosts}) => hosts === "existing", reason: "Applies only to existing hosts."},
+  {
+    keys: ["objectRetentionDays"],
+    applies: ({centraliseMetrics, basis}) => centraliseMetrics || basis !== "demand",
+    reason: "Applies only with centralized metrics (Thanos)."
+  },
+  {
+    keys: ["controlPlaneMachines", "machineDeployments"],
+    applies: ({classes}) => !classes.length,
+    reason: "Each cluster profile sets its own value."
+  },
+  {
+    keys: ["hostedFigures"],
+    applies: ({hostedControlPlanes}) => hostedControlPlanes !== "managed",
+    reason: "Applies only to hosted control planes."
+  },
+  {
+    keys: ["shards"],
+    applies: ({layout}) => layout === "auto" || layout === "sharded",
+    reason: "Applies only to the Sharded layout."
+  },
+  {
+    keys: ["etcdNodes", "observabilityNodes", "controllerNodes"],
+    applies: ({basis}) => basis !== "guide",
+    reason: "Guide sizing follows the guide's design."
+  },
+  {
+    keys: ["remoteManagement", "regionRtt", "residency"],
+    applies: ({regions}) => regions.length > 1,
+    reason: "Applies only to a fleet in two or more regions."
+  },
+  {keys: ["quota", "quotaEach"], applies: (_, context) => hasQuotas(context), reason: "This provider has no quotas."}
+];
+
+/** Returns why a setting has no effect on the plan, or "" if it can have one. */
+export function whyIrrelevant(key: FieldKey, context: FormContext): string {
+  return rules.find(({keys, applies}) => keys.includes(key) && !applies(context.scenario, context))?.reason ?? "";
+}

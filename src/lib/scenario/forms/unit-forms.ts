@@ -1,0 +1,133 @@
+/** The forms of settings that are a number with a unit: retention, growth and the display currency. */
+
+import {displayCurrency, USD} from "../../text/currency.js";
+import {quoted} from "../../text/parse.js";
+import {fields} from "../fields.js";
+import {ASSUMED_PERCENT} from "../growth-fields.js";
+import {type Column, type Form, FormError, numberText, optionsOf, readCell} from "./form.js";
+
+const VALUE = {row: 0, column: "value"};
+
+const DAYS_PER_YEAR = 365;
+const unitsPerYear = {years: 1, months: 12, days: DAYS_PER_YEAR};
+type DurationUnit = keyof typeof unitsPerYear;
+
+/** Converts a duration to days. Months and years round up to whole days, so that 13 months are 396 days. */
+function toDays(count: number, unit: DurationUnit): number {
+  return unit === "days" ? count : Math.ceil((count * DAYS_PER_YEAR) / unitsPerYear[unit]);
+}
+
+/** Expresses days in the largest unit that gives a whole number. */
+export function fromDays(days: number): {count: number; unit: DurationUnit} {
+  for (const unit of ["years", "months"] as const) {
+    const count = Math.round((days * unitsPerYear[unit]) / DAYS_PER_YEAR);
+    if (toDays(count, unit) === days) return {count, unit};
+  }
+  return {count: days, unit: "days"};
+}
+
+function retentionForm(key: "objectRetentionDays" | "prometheusRetentionDays"): Form {
+  const {label, min, max} = fields[key];
+  return {
+    label,
+    layout: "inline",
+    columns: () => [
+      {name: "value", label},
+      {name: "unit", label: `${label} unit`, control: "select", options: optionsOf(["days", "months", "years"])}
+    ],
+    toRows({scenario}) {
+      const {count, unit} = fromDays(scenario[key]);
+      return [{value: numberText(count), unit}];
+    },
+    toChanges(rows) {
+      const unit = rows[0]?.unit as DurationUnit;
+      const bounds = {min, max: (max * unitsPerYear[unit]) / DAYS_PER_YEAR, unit};
+      const count = readCell(rows, VALUE, `${label} in ${unit}`, bounds);
+      return {[key]: count === undefined ? undefined : toDays(count, unit)};
+    }
+  };
+}
+
+const periodColumn = (label: string): Column => ({
+  name: "per",
+  label: `${label} period`,
+  control: "select",
+  options: [
+    ["year", "per year"],
+    ["month", "per month"]
+  ]
+});
+
+/** An annual rate is stored as `growthPercent`, and a monthly rate as `clustersPercent`. */
+const growthRateForm: Form = {
+  label: "Growth rate (%)",
+  layout: "inline",
+  columns: () => [
+    {name: "value", label: "Growth rate (%)", placeholder: `${ASSUMED_PERCENT} (default)`},
+    periodColumn("Growth rate")
+  ],
+  toRows({scenario: {growthPercent, clustersPercent, per}}) {
+    if (growthPercent !== "auto") return [{value: numberText(growthPercent), per: "year"}];
+    return [{value: clustersPercent === "auto" ? "" : numberText(clustersPercent), per}];
+  },
+  toChanges(rows) {
+    const rate = readCell(rows, VALUE, "Growth rate", {...fields.growthPercent, percents: true});
+    if (rows[0]?.per === "year") return {growthPercent: rate, clustersPercent: undefined, per: undefined};
+    if (rate === undefined) throw new FormError("Growth rate is required for monthly growth, such as 2.", VALUE);
+    return {growthPercent: undefined, clustersPercent: rate, per: "month"};
+  }
+};
+
+const newClustersForm: Form = {
+  label: "New clusters",
+  layout: "inline",
+  columns: () => [{name: "value", label: "New clusters"}, periodColumn("New clusters")],
+  toRows: ({scenario}) => [{value: numberText(scenario.clustersNumber), per: scenario.per}],
+  toChanges: (rows) => ({
+    clustersNumber: readCell(rows, VALUE, "New clusters", fields.clustersNumber),
+    per: rows[0]?.per === "month" ? "month" : undefined
+  })
+};
+
+const commonCurrencies = ["USD", "EUR", "GBP", "CHF", "CAD", "AUD", "JPY", "INR", "SEK", "BRL"];
+
+const currencyForm: Form = {
+  label: fields.currency.label,
+  layout: "cards",
+  columns: (_, [row]) => [
+    {name: "code", label: "Currency code", options: optionsOf(commonCurrencies), placeholder: USD.code},
+    {name: "value", label: "Exchange rate (per 1 USD)", placeholder: isUsd(row?.code) ? "1" : ""}
+  ],
+  toRows({scenario}) {
+    const currency = displayCurrency(scenario);
+    return [currency === USD ? {code: "", value: ""} : {code: currency.code, value: numberText(currency.rate)}];
+  },
+  toChanges(rows, {scenario}) {
+    const {label} = fields.currency;
+    const typed = rows[0]?.code?.trim() ?? "";
+    if (isUsd(typed)) return {currency: undefined};
+
+    // A link can name a currency that is not an ISO code, and its rate stays editable.
+    const code = typed in scenario.currency ? typed : typed.toUpperCase();
+    if (!/^[A-Z]{3}$/.test(code) && !(code in scenario.currency)) {
+      const message = `${label} must be a three-letter code, such as EUR, got ${quoted(typed)}.`;
+      throw new FormError(message, {row: 0, column: "code"});
+    }
+    const {min, max} = fields.currency;
+    const takes = "must be a positive number, such as 0.92";
+    const rate = readCell(rows, VALUE, `${label}: Exchange rate`, {min, max, takes});
+    if (rate === undefined)
+      throw new FormError(`${label} needs an exchange rate: the value of 1 USD in ${code}.`, VALUE);
+    return {currency: {[code]: rate}};
+  }
+};
+
+const isUsd = (code = ""): boolean => ["", USD.code].includes(code.trim().toUpperCase());
+
+export const unitForms = {
+  objectRetentionDays: retentionForm("objectRetentionDays"),
+  prometheusRetentionDays: retentionForm("prometheusRetentionDays"),
+  growthPercent: growthRateForm,
+  clustersNumber: newClustersForm,
+  currency: currencyForm
+} satisfies Record<string, Form>;
