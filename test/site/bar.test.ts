@@ -1,184 +1,162 @@
-import type {Page} from "playwright-core";
-import {expect, test} from "vitest";
-import {headlineOf, narrow, openDrawer, visit} from "./browser.js";
-import {open} from "./settled.js";
+/** The input bar, the baseline strip, the File menu and Share. */
+
+import {readFileSync} from "node:fs";
+import type {Locator, Page} from "playwright-core";
+import {expect, inject, test} from "vitest";
+import {chooseFromFileMenu, enter, headlineOf, narrow, settingsInAddress, visit} from "./browser.js";
+import {open, reload} from "./settled.js";
+import {pressEach, untilCurrent} from "./still.js";
 
 const box = (page: Page, name: string) => page.getByRole("textbox", {name, exact: true});
 const button = (page: Page, name: string) => page.getByRole("button", {name, exact: true});
+const clusterSlider = (page: Page) => page.getByRole("slider", {name: "Workload clusters"});
+const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
+const figure = (page: Page, name: string) => page.locator(".key-figures > div", {has: page.getByText(name)});
+const rangeOf = async (slider: Locator) => [await slider.getAttribute("min"), await slider.getAttribute("max")];
 
-/** What the address says of the scenario, once it does. */
-const inAddress = (page: Page) =>
-  expect.poll(() => {
-    const {basis: _, ...set} = Object.fromEntries(new URL(page.url()).searchParams);
-    return set;
-  });
-
-async function enter(page: Page, name: string, text: string): Promise<void> {
-  await box(page, name).fill(text);
-  await page.keyboard.press("Tab");
-}
-
-test("growth is one field: assumed, a number of clusters, or a rate", async () => {
-  const {page, problems} = await visit("pages/bill");
-  const name = "Clusters later, or growth in per cent a year";
-  expect([await box(page, name).inputValue(), await box(page, name).getAttribute("placeholder")]).toEqual([
-    "",
-    "+ 20 % a year"
+test("results follow a mouse drag, and slower results are dimmed until they are current", async () => {
+  const {page, problems} = await visit("");
+  await untilCurrent(page);
+  const monthly = figure(page, "Monthly (OpEx)").locator(".number");
+  const before = await monthly.textContent();
+  expect(await page.locator(".zones").first().locator("span").allTextContents()).toEqual([
+    "3",
+    expect.stringMatching(/^6 \w+ clusters$/),
+    "9"
   ]);
-  expect(await page.locator(".growing").textContent()).toContain("assumed");
-  await enter(page, name, "200");
-  await enter(page, "By", "December 2028");
-  await inAddress(page).toEqual({to: "200", by: "2028-12"});
-  expect(await page.locator(".growing").textContent()).not.toContain("assumed");
-  for (const [typed, growthPercent = "", shown] of [
-    ["30%", "30", "+ 30 % a year"],
-    ["+ 12,5 % per year", "12.5", "+ 12.5 % a year"],
-    ["− 5 % a year", "-5", "− 5 % a year"]
-  ]) {
-    await enter(page, name, typed ?? "");
-    await inAddress(page).toEqual({growthPercent, by: "2028-12"});
-    expect(await box(page, name).inputValue()).toBe(shown);
-  }
-  for (const unclear of ["+20", "3 % a week"]) {
-    await enter(page, name, unclear);
-    expect(await page.locator(".growing .message").first().textContent()).toContain(
-      `or a rate such as + 20 % a year, got "${unclear}"`
-    );
-  }
-  await enter(page, name, "");
-  await inAddress(page).toEqual({by: "2028-12"});
+
+  // The thumb is a third of the way from 900 to 3,600 clusters. Each heading is recorded with the state of the TCO.
+  const track = (await clusterSlider(page).boundingBox()) ?? {x: 0, y: 0, width: 0};
+  const moveTo = (share: number) => page.mouse.move(track.x + share * track.width, track.y + 12, {steps: 4});
+  const dimmed = await page.evaluateHandle(() => {
+    const states: boolean[] = [];
+    const record = () => states.push(document.querySelector(".key-figures > :last-child")?.ariaBusy === "true");
+    new MutationObserver(record).observe(document.querySelector("h1") as Node, {childList: true, subtree: true});
+    return states;
+  });
+  await moveTo(0.34);
+  await page.mouse.down();
+  await moveTo(0.8);
+  await expect.poll(() => headlineOf(page)).toMatch(/^3,\d+ clusters need 9 management clusters/);
+  expect(await monthly.textContent()).not.toBe(before);
+  expect(await page.locator(".architecture .tag").allTextContents()).toEqual(["new", "new", "new"]);
+  expect(await figure(page, "Management clusters").locator(".delta").textContent()).toBe("+3");
+  expect(await clusterSlider(page).boundingBox()).toEqual(track);
+  expect(new Set(await dimmed.jsonValue())).toEqual(new Set([true]));
+
+  await moveTo(1);
+  await page.mouse.up();
+  await untilCurrent(page);
+  expect(await page.locator(".what-if").textContent()).toBe("What-if +1,800 clusters; +45,000 machines");
+  expect(await figure(page, "3-year TCO").locator(".delta").textContent()).toMatch(/^\+\$/);
+  expect(await rangeOf(clusterSlider(page))).toEqual(["1800", "7200"]);
+  await page.keyboard.press("Control+z");
+  await expect.poll(() => box(page, "Workload clusters").inputValue()).not.toBe("3,600");
   expect(problems).toEqual([]);
 });
 
-test("machines that were typed stay while the clusters move, by sliders that are wide enough to drag", async () => {
-  const {page} = await visit("pages/bill?clusters=100&machines=105");
-  const slider = page.getByRole("slider", {name: "Workload clusters"});
-  for (const one of await page.locator(".bar").getByRole("slider").all())
-    expect((await one.boundingBox())?.width).toBeGreaterThanOrEqual(140);
-  await slider.press("ArrowLeft");
-  await inAddress(page).toEqual({clusters: "95", machines: "105"});
-  await enter(page, "Workload clusters", "110");
-  await inAddress(page).toEqual({clusters: "110", machines: "110"}); // each has one at least
-  await slider.press("ArrowLeft");
-  await inAddress(page).toEqual({clusters: "100", machines: "105"});
+test("the baseline travels in the link, and can be restored and replaced", async () => {
+  const {page, problems} = await visit("?clusters=100");
+  await enter(page, "Workload clusters", "150");
+  await inAddress(page).toEqual({clusters: "150"});
+  await reload(page);
+  const strip = page.locator(".baseline-strip");
+  expect(await strip.textContent()).toMatch(/^Baseline 100 clusters, 2,000 machinesWhat-if \+50 clusters/);
+
+  await button(page, "Reset to baseline").press("Enter");
+  await inAddress(page).toEqual({clusters: "100"});
+  expect(await page.locator(":focus").textContent()).toBe("Reset to baseline");
+  await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
+  await button(page, "Pin as baseline").click();
+  expect(await strip.textContent()).toMatch(/^Baseline 150 clusters/);
+  await expect.poll(() => page.locator(".key-figures .delta:not(:empty)").count()).toBe(0);
+  expect(page.url()).not.toContain("baseline");
+  expect(problems).toEqual([]);
+});
+
+test("machines follow the clusters until they are unlinked", async () => {
+  const {page} = await visit("?clusters=100&machines=500");
+  expect((await clusterSlider(page).boundingBox())?.width).toBeGreaterThanOrEqual(280);
+  await clusterSlider(page).focus();
+  await pressEach(page, ["ArrowRight", "ArrowRight"]);
+  await inAddress(page).toEqual({clusters: "104", machines: "520"});
+
+  await button(page, "Linked: 5 per cluster").click();
+  await enter(page, "Workload clusters", "260");
+  await inAddress(page).toEqual({clusters: "260", machines: "520"});
+  await enter(page, "Workload clusters", "600");
+  await inAddress(page).toEqual({clusters: "600", machines: "600"}); // every cluster has at least one machine
+  expect(await rangeOf(clusterSlider(page))).toEqual(["300", "1200"]);
+
   await enter(page, "Machines", "99");
-  expect(await page.locator(".toast").textContent()).toBe(
-    "Machines must be at least the number of clusters, 100, got 99."
+  expect(await page.locator(".slider [role=alert]").last().textContent()).toMatch(
+    /^Machines must be .*\(600\), got 99/
   );
-  await enter(page, "Machines", "300");
+  await enter(page, "Workload clusters", "many");
+  expect(await page.locator(".slider [role=alert]").first().textContent()).toMatch(/^Workload clusters must .*"many"/);
   await enter(page, "Machines", "");
-  await slider.press("ArrowLeft");
-  await inAddress(page).toEqual({clusters: "95"}); // now they follow
+  await inAddress(page).toEqual({clusters: "600"});
 });
 
-test("what is free is asked where the plan runs on hosts that one has, and hosts stay readable", async () => {
-  const {page} = await visit("pages/bill");
-  await enter(page, "vCPU free on your hosts", "64");
-  await enter(page, "GiB free on your hosts", "256 GiB");
-  await inAddress(page).toEqual({free: "vcpu:64,memoryGiB:256"});
-  await openDrawer(page);
-  await enter(page, "Hosts you have", "4 x 16 cores, 64 GiB, 60% used");
-  expect(await box(page, "Hosts you have").inputValue()).toBe("4 hosts, 16 cores, 64 GiB, 60 % used");
-  expect(await box(page, "Free on your hosts").inputValue()).toBe("64 vCPU, 256 GiB");
-  await button(page, "An example on AWS").click();
-  await expect.poll(() => headlineOf(page)).toContain("300 clusters");
-  expect(await box(page, "vCPU free on your hosts").isVisible()).toBe(false);
+test("a scale tier loads its example fleet, keeps the provider, and stays lit while the fleet is in it", async () => {
+  const {page, problems} = await visit("?clusters=900&provider=vsphere&regions=us,eu&residency=eu");
+  const lit = page.getByRole("group", {name: "Scale tier"}).getByRole("button", {pressed: true});
+  await button(page, "Small").click();
+  await inAddress(page).toMatchObject({clusters: "15", provider: "vsphere", regions: "us"});
+  expect(await lit.textContent()).toBe("Small");
+  expect(await rangeOf(clusterSlider(page))).toEqual(["7", "30"]);
+  await enter(page, "Workload clusters", "300");
+  expect(await lit.textContent()).toBe("Large");
+  expect(problems).toEqual([]);
 });
 
-test("a cloud with its managed Kubernetes is one choice, known again from its link, and left as a whole", async () => {
-  const {page} = await visit("pages/bill");
-  const provider = page.getByRole("combobox", {name: "Infrastructure provider"});
-  await provider.selectOption("Azure with AKS");
-  await inAddress(page).toEqual({
-    provider: "azure",
-    workersIn: "managed-pools",
-    controlPlaneMachines: "0",
-    managedControlPlane: "true"
-  });
-  await page.reload();
-  expect(await provider.inputValue()).toBe("aks");
-  await provider.selectOption("vSphere");
-  await inAddress(page).toEqual({provider: "vsphere"});
+test("a plan is shared, saved, undone, opened and reset, and keeps its start month", async () => {
+  const {page, problems} = await visit("?clusters=100", {permissions: ["clipboard-read", "clipboard-write"]});
+  await enter(page, "Workload clusters", "1.200");
+  await button(page, "Share").click();
+  await page.getByText("Link copied").waitFor();
+  const shared = new URL(await page.evaluate(() => navigator.clipboard.readText())).searchParams;
+  expect([shared.get("clusters"), shared.get("start")]).toEqual(["1200", expect.stringMatching(/^\d{4}-\d\d$/)]);
+  expect(shared.get("p.baseline")).toMatch(/^clusters=100&.*start=/);
+
+  const [download] = await Promise.all([page.waitForEvent("download"), chooseFromFileMenu(page, "Save to file")]);
+  const file = await download.path();
+  expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({clusters: 1_200, start: `${shared.get("start")}-01`});
+  await chooseFromFileMenu(page, "Undo");
+  await inAddress(page).toEqual({clusters: "100"});
+
+  await page.getByLabel("Scenario file").setInputFiles({name: "notes.json", mimeType: "", buffer: Buffer.from("{")});
+  await page.getByText(/^notes\.json: .* No settings were changed/).waitFor();
+  await page.getByLabel("Scenario file").setInputFiles(file);
+  await expect.poll(() => headlineOf(page)).toContain("1,200 clusters");
+  await chooseFromFileMenu(page, "Reset all settings");
+  await inAddress(page).toEqual({});
+  expect(problems).toEqual([]);
 });
 
-test("on a phone one line says what the plan is for, and its button opens the inputs", async () => {
-  const {page} = await visit("pages/bill?clusters=60&to=200&by=2028-12&free=vcpu:64,memoryGiB:256", {viewport: narrow});
-  expect(await page.locator(".short-form span").textContent()).toMatch(
-    /^60 clusters, 200 by December\s2028Nutanix, NKP.*; 64 vCPU, 256 GiB free$/
-  );
-  expect(await box(page, "Workload clusters").isVisible()).toBe(false);
-  await button(page, "Change").click();
-  await enter(page, "Workload clusters", "80");
-  await expect.poll(() => page.locator(".short-form b").textContent()).toMatch(/^80 clusters/);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(narrow.width);
-});
-
-test("plans that an older version kept in the browser open as they were, and say what else they may mean", async () => {
+test("a plan that an older version kept in the browser opens as it was, and offers its other readings", async () => {
   const query = "?name=Fleet&clusters=300&basis=demand&provider=azure&prices=onprem/server-usd:30000";
-  const {page, problems} = await visit("pages/bill");
-  const saved = JSON.stringify({schema: "headroom.saved/1", scenarios: [{name: "Fleet", query}]});
-  await page.evaluate((kept) => Object.assign(localStorage, kept), {"headroom.last": query, "headroom.saved": saved});
-  await open(page, new URL("..", page.url()).href);
-  await button(page, "Back to your last plan: Fleet").click();
-  expect(await page.locator(".link-message").textContent()).toMatch(
-    /has the prices of Azure.*made before 22 December 2026/
-  );
+  const {page, problems} = await visit("");
+  await page.evaluate((last) => localStorage.setItem("headroom.last", last), query);
+  await open(page, inject("site"));
+  await chooseFromFileMenu(page, "Restore last plan");
+  expect(await page.locator(".link-message").textContent()).toMatch(/uses Azure prices.*created before/);
   await inAddress(page).toHaveProperty("provider", "azure");
   await inAddress(page).not.toHaveProperty("priceBook");
-  await button(page, "Plan with your own servers").click();
+  await button(page, "Use on-premises prices").click();
   await inAddress(page).toHaveProperty("priceBook", "onprem");
-  await open(page, new URL("pages/memo", page.url()).href);
-  await page.getByRole("checkbox", {name: "Fleet", exact: true}).check();
-  await button(page, "It is that old").click();
-  expect(new URL(page.url()).searchParams.get("d.with")).toContain("platform=cluster-api");
-  expect(await page.evaluate(() => localStorage.getItem("headroom.saved"))).toContain("platform=cluster-api");
   expect(problems).toEqual([]);
 });
 
-test("a quota is entered in its table, which then says how far it goes, and stays in the address", async () => {
-  const {page, problems} = await visit("pages/limits?clusters=3&machines=18&provider=azure&priceBook=onprem&v=6");
-  const name = "Your quota: vCPU of a subscription in a region";
-  const row = page.getByRole("row").filter({has: box(page, name)});
-  await expect.poll(() => row.textContent()).toContain("Ask Azure for 108 vCPU"); // 36 for each cluster
-  await enter(page, name, "350");
-  await expect.poll(() => row.textContent()).toContain("Nothing before cluster 10");
-  await inAddress(page).toMatchObject({quota: "azure/vcpu:350"});
-  await enter(page, name, "");
-  await expect.poll(() => row.textContent()).toContain("Ask Azure");
-  expect(problems).toEqual([]);
-});
+test("on a phone both sliders are visible, and the drawer leaves half of the screen to the results", async () => {
+  const {page} = await visit("?clusters=60", {viewport: narrow});
+  for (const slider of await page.getByRole("slider").all())
+    expect((await slider.boundingBox())?.width).toBeGreaterThan(300);
+  await enter(page, "Workload clusters", "80");
+  await expect.poll(() => headlineOf(page)).toMatch(/^80 clusters/);
 
-test.each([
-  ["limits.html#quotas", "provider"],
-  ["configuration.html#file-of-another-plan", "files"],
-  ["operations.html#trouble-etcd-full", "troubleshooting"]
-])("%s, which this plan has not, leads to the section %s", async (address, id) => {
-  const {page} = await visit(`pages/${address}`, {folded: true});
-  const top = () =>
-    page.evaluate(
-      (id) => scrollY > 0 && (document.getElementById(id)?.getBoundingClientRect().top ?? innerHeight) < innerHeight,
-      id
-    );
-  await expect.poll(top).toBe(true);
-});
-
-test("lists of clusters, hosts and milestones and a quote are opened, with what was made of each", async () => {
-  const {page, problems} = await visit("pages/cost");
-  const open = async (label: string, file: string, said: string) => {
-    await page.getByLabel(`${label} file`).setInputFiles(`test/fixtures/lists/${file}`);
-    await page.getByText(said).first().waitFor({state: "attached"});
-  };
-  const linked = (name: string) => expect.poll(() => new URL(page.url()).searchParams.get(name));
-  await open("Price book", "quote.csv", "is a quote");
-  await page.getByText("Use this server").dispatchEvent("click");
-  await linked("prices").toContain("onprem/server-usd:13909.75");
-  await openDrawer(page);
-  await open("Classes of clusters", "inventory.csv", "14 rows are grouped into 10 classes");
-  await open("Hosts you have", "tanzu.csv", "Nothing has changed");
-  await open("Hosts you have", "rvtools-vhost.csv", "count as one pool");
-  await open("Milestones", "milestones-chart-sheet.xlsx", "milestones-chart-sheet.xlsx is read");
-  await linked("milestones").toBe("2027-01-15:300:6000,2027-07:400:8000");
-  await linked("ownHosts").toContain("hosts2:1,cores2:24,memoryGiB2:256");
-  await linked("classes").toMatch(/^cluster-1:1:3:4:1,/);
-  expect(problems).toEqual([]);
+  await button(page, "Settings").click();
+  await page.locator(".drawer .common").waitFor();
+  expect((await page.locator(".drawer").boundingBox())?.y).toBeGreaterThanOrEqual(narrow.height / 2);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(narrow.width);
 });

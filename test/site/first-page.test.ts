@@ -1,94 +1,132 @@
+/** The Overview. */
+
+import {sum} from "d3";
 import type {Page} from "playwright-core";
-import {expect, inject, test} from "vitest";
-import {headlineOf, visit} from "./browser.js";
-import {settled} from "./settled.js";
+import {expect, test} from "vitest";
+import {lines, written} from "../own-cluster.js";
+import {downloadOf, headlineOf, narrow, openDrawer, resize, visit} from "./browser.js";
+import {clipped} from "./out-of-sight.js";
+import {untilCurrent} from "./still.js";
 
-const plain = (text: string | null) => (text ?? "").replace(/\s+/g, " ");
-const usd = (text: string | null) => Number(text?.replaceAll(",", ""));
+const amount = (text: string | null) => Number(text?.replace(/[^\d.]/g, ""));
+const textOf = async (page: Page, selector: string) =>
+  ((await page.locator(selector).first().textContent()) ?? "").replace(/\s+/g, " ");
+const keyFigure = (page: Page, name: string) => textOf(page, `.key-figures > :has(dt:text("${name}")) b`);
+const focusedName = (page: Page) =>
+  page.evaluate(() => document.activeElement?.ariaLabel ?? document.activeElement?.textContent);
 
-test("sentence, picture, steps and table have one room, one day and one reason", async () => {
-  const {page, problems} = await visit("?to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256&v=5");
-  await settled(page);
-  const textOf = async (selector: string) => plain(await page.locator(selector).first().textContent());
-  const [, day] = /you need 1 more host in (\w+ \d+)\./.exec(plain(await headlineOf(page))) ?? [];
-  const [, room] = /There is room for (\d+) clusters, then memory runs out/.exec(await textOf(".lead")) ?? [];
-  expect([day, room]).toEqual([expect.any(String), expect.any(String)]);
-  expect(await textOf("#steps desc")).toContain(`The room for ${room} ends in ${day}: memory runs out.`);
-  expect(await textOf("#steps svg")).toMatch(new RegExp(`[Rr]oom for ${room}(?! ends)`));
-  expect(await textOf(".do li:has-text('1 more host')")).toContain(
-    `Memory runs out in ${day}, beyond ${room} clusters`
+test("the runway, the chart, the action plan and the utilization table agree on the capacity and its end", async () => {
+  const {page, problems} = await visit("?clusters=60&to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256");
+  await untilCurrent(page);
+  const runway = await textOf(page, '.key-figures > :has(dt:text("Capacity runway"))');
+  const [, capacity, month, year] = /Capacity: (\d+) clusters\s*Full in (\w+) (\d+)/.exec(runway) ?? [];
+  const date = `${month}\\w* ${year}`;
+  expect(await textOf(page, "#steps .verdict")).toMatch(new RegExp(date));
+  expect(await textOf(page, "#steps desc")).toMatch(
+    new RegExp(`capacity of ${capacity} clusters in ${date}: .*memory`)
   );
-  expect(await textOf(".runs-out tbody tr")).toMatch(
-    new RegExp(`^Memory of your hosts.* of 256 GiB.*${room} clusters runs out in ${day}`)
-  );
+  expect(await textOf(page, ".do li:has-text('1 more host')")).toMatch(new RegExp(`${date}.*${capacity} clusters`));
+  expect(await textOf(page, ".utilization tbody tr")).toMatch(new RegExp(`of 256 GiB.*${capacity} clusters${date}`));
   expect(problems).toEqual([]);
 });
 
-test("the tiers add up to what is paid at the start and each month, and the chosen layout has the total", async () => {
-  const {page} = await visit("?clusters=900&provider=metal3&centraliseMetrics=true&v=5");
+test("the tiers add up to the key figures, and the selected layout has the same TCO", async () => {
+  const {page} = await visit("?clusters=900&provider=metal3&etcdNodes=own&centraliseMetrics=true&currency=EUR:0.92");
   await page.locator(".layouts").waitFor();
-  const [atStart, eachMonth, total] = (await page.locator(".money b").allTextContents()).map(usd);
-  const sumOf = async (column: string) =>
-    (await page.locator(`#bill ~ * tbody [data-label="${column}"]`).allTextContents()).reduce(
-      (sum, cell) => sum + usd(cell),
-      0
-    );
-  expect([await sumOf("USD at the start"), await sumOf("USD a month")]).toEqual([atStart, eachMonth]);
-  expect(atStart).toBeGreaterThan(0);
-  expect(usd(await page.locator(".layouts tr:has-text('USD in all') .chosen").textContent())).toBe(total);
+  await untilCurrent(page);
+  const headings = await page.locator(".bom thead th").allTextContents();
+  const columnSum = async (heading: string) => {
+    const cells = page.locator(`.bom tbody tr > :nth-child(${headings.indexOf(heading) + 1})`);
+    return sum(await cells.allTextContents(), amount);
+  };
+  expect(await columnSum("Upfront")).toBeGreaterThan(0);
+  expect(await columnSum("Upfront")).toBe(amount(await keyFigure(page, "Upfront")));
+  expect(await columnSum("Monthly")).toBe(amount(await keyFigure(page, "Monthly")));
+  expect(await textOf(page, ".layouts .chosen")).toContain(await keyFigure(page, "TCO"));
+  expect(await page.locator("#observablehq-main").textContent()).not.toContain("$");
+
+  // Figures lead to their sources.
+  expect(await page.locator(".key-figures b a").getAttribute("href")).toContain("cost.html#payments");
+  await page.locator('.key-figures [data-explain^="cost.eachMonth"]').click();
+  expect(await textOf(page, "dialog.explain h2")).toMatch(/^Why €/);
+  await page.keyboard.press("Escape");
+  await page.locator('.bom tr:has-text("Dedicated etcd") [data-explain$=".iops"]').click();
+  await expect.poll(() => textOf(page, "dialog.explain")).toMatch(/data\/.*\.csv/);
 });
 
-test("a fleet that needs no plan has it folded away, until the fleet is larger", async () => {
-  const {page, problems} = await visit("?clusters=8&provider=vsphere&v=5", {folded: true});
-  expect(plain(await headlineOf(page))).toMatch(/^You need no plan for 8 clusters/);
-  await page.getByText("Create 3 virtual machines").waitFor();
-  expect(await page.locator("#bill").isVisible()).toBe(false);
-  await page.getByRole("textbox", {name: "Workload clusters"}).fill("80");
-  await page.keyboard.press("Enter");
-  await page.locator("#bill").waitFor();
-  await page.getByText("Create 3 virtual machines").waitFor({state: "detached"});
+test("tier switches and Size by redraw the architecture and keep the keyboard focus", async () => {
+  const {page, problems} = await visit("");
+  const thanos = page.getByRole("switch", {name: "Thanos"});
+  const before = amount(await keyFigure(page, "Monthly"));
+  await thanos.press("Space");
+  await expect.poll(() => thanos.isChecked()).toBe(false);
+  await untilCurrent(page);
+  expect(await focusedName(page)).toBe("Thanos");
+  const price = amount(await textOf(page, '.card.off:has([role="switch"]) small'));
+  const saved = before - amount(await textOf(page, '.key-figures [data-explain^="cost.eachMonth"]'));
+  expect(Math.abs(price - saved)).toBeLessThanOrEqual(1);
+  await page.keyboard.press("Space");
+  await expect.poll(() => thanos.isChecked()).toBe(true);
+
+  await page.getByRole("group", {name: "Size by"}).getByRole("button", {name: "Guide"}).press("Enter");
+  await expect.poll(() => headlineOf(page)).toMatch(/^The guide sizes 1,800 clusters with 3 management clusters/);
+  await untilCurrent(page);
+  expect(await focusedName(page)).toBe("Guide");
+  expect(await thanos.isDisabled()).toBe(true);
+  await page.getByRole("button", {name: "Show the calculated design"}).press("Enter");
+  await expect.poll(() => focusedName(page)).toBe("Show the guide's design");
   expect(problems).toEqual([]);
 });
 
-test("Cost and the servers on Bill come to what the first page pays at the start", async () => {
-  const query = "?clusters=1800&machines=45000&provider=metal3&centraliseMetrics=true&v=5";
-  const atStart = await (await visit(query)).page.locator(".money b").first().textContent();
-  expect(await headlineOf((await visit(`pages/cost${query}`)).page)).toContain(`${atStart} USD at the start`);
-  const {page} = await visit(`pages/bill${query}`);
-  await page.locator("#servers").getByText("Server for growth").waitFor();
-  const cells = await page.locator('#servers tbody [data-label="USD at the start"]').allTextContents();
-  expect(cells.reduce((sum, cell) => sum + usd(cell), 0)).toBe(usd(atStart));
+test("a region shows its blast radius when it is clicked", async () => {
+  const {page} = await visit("?clusters=900&regions=us,eu,apac&layout=multi");
+  await page.locator(".region .fleet").first().click();
+  expect(await textOf(page, ".blast-radius")).toMatch(/^If us fails: 300 clusters down, 600 running but unmanaged/);
+  expect(await page.locator(".region .tag").allTextContents()).toEqual(["Down", "Unmanaged", "Unmanaged"]);
+
+  await page.getByRole("button", {name: "eu: show blast radius"}).press("Enter");
+  expect(await textOf(page, ".blast-radius")).toBe("If eu fails: 300 clusters down (33% of the fleet).");
+  await page.keyboard.press("Enter");
+  expect(await page.locator(".region .tag").count()).toBe(0);
 });
 
-test("a tier costs the same on Plan and on Bill, and total, room and IOPS lead to their sources", async () => {
-  const query = "?clusters=1800&machines=45000&provider=metal3&etcdNodes=own&centraliseMetrics=true&v=5";
-  const atStart = (page: Page, name: RegExp) =>
-    page.getByRole("row", {name}).first().locator('[data-label="USD at the start"]').textContent();
-  const {page} = await visit(query);
-  expect(await atStart((await visit(`pages/bill${query}`)).page, /^etcd/)).toBe(await atStart(page, /^Dedicated etcd/));
-  expect(await page.locator(".money b a").last().getAttribute("href")).toContain("cost.html#payments");
-  await page.locator('.runs-out [data-explain$=".usable"]').first().click();
-  await expect.poll(() => page.getByRole("dialog").textContent()).toContain("data/limits.csv");
-  await page
-    .getByRole("row", {name: /^Dedicated etcd/})
-    .locator('[data-label="IOPS"] button')
-    .click();
-  await expect.poll(() => page.getByRole("dialog").textContent()).toContain("The makers of Hive chose");
+test("200 management clusters fit on the screen and download as SVG", async () => {
+  const {page, problems} = await visit("?clusters=20000&regions=us,eu,apac&managementClusters=200");
+  const counts = await page.locator(".region .card b").filter({hasText: "×"}).allTextContents();
+  expect(sum(counts, amount)).toBe(200);
+  expect((await page.locator(".architecture").boundingBox())?.height).toBeLessThan(700);
+  expect(await downloadOf(page, "Download SVG")).toMatch(/^<svg .*200 management clusters/);
+
+  await resize(page, narrow);
+  expect(await clipped(page)).toEqual([]);
+  expect(problems).toEqual([]);
 });
 
-test.each([
-  ["?clusters=15000&regions=a,b,c&v=5", true],
-  ["?clusters=12&provider=azure&regions=westeurope&v=5", true],
-  ["?a=clusters=300&b=clusters=900&pick=b", false]
-])("what %s says before the page's modules are there is what it says with them", async (link, isEarly) => {
-  const {page} = await visit(link);
-  const answer = () => page.locator(".answer :is(h1, .lead)").allInnerTexts();
-  const whole = await answer();
-  await page.route("**/_import/pages/*", () => {}); // never answered
-  await Promise.all([
-    page.waitForRequest("**/_import/pages/*"),
-    page.goto(inject("site") + link, {waitUntil: "commit"})
-  ]);
-  if (isEarly) await expect.poll(answer).toEqual(whole);
-  else expect(await page.locator(".answered").count()).toBe(0);
+test("the drawer leaves the results visible, and Escape closes an explanation before the drawer", async () => {
+  const {page} = await visit("");
+  await openDrawer(page);
+  const drawer = page.locator(".drawer");
+  const figures = (await page.locator(".key-figures").boundingBox()) ?? {x: 0, width: Number.NaN};
+  expect(figures.x + figures.width).toBeLessThanOrEqual((await drawer.boundingBox())?.x ?? 0);
+
+  await page.locator(".key-figures .number").first().press("Enter");
+  await page.keyboard.press("Escape");
+  expect([await page.locator("dialog[open]").count(), await drawer.isVisible()]).toEqual([0, true]);
+  await page.keyboard.press("Escape");
+  expect([await drawer.isVisible(), await focusedName(page)]).toEqual([false, "Settings"]);
+});
+
+test("a snapshot that is dropped on the page replaces the example fleet", async () => {
+  const {page, problems} = await visit("");
+  await page.evaluate(
+    (text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], "headroom-cluster.txt"));
+      document.body.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}));
+    },
+    written(lines).replace("nodes 4 worker", "nodes 3 worker")
+  );
+  await expect.poll(() => headlineOf(page)).toMatch(/^140 clusters/);
+  await expect.poll(() => textOf(page, "#steps .verdict")).toMatch(/6 nodes/);
+  expect(problems).toEqual([]);
 });

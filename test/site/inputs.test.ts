@@ -1,86 +1,157 @@
+/** The Settings drawer. */
+
+import type {Page} from "playwright-core";
 import {expect, test} from "vitest";
-import {goTo, headlineOf, visit} from "./browser.js";
+import {enter, headlineOf, openAll, openDrawer, settingsInAddress, visit} from "./browser.js";
+import {keepFewOfAKind} from "./few-of-a-kind.js";
+import {reload} from "./settled.js";
+import {untilCurrent} from "./still.js";
+import {violations} from "./violations.js";
 
-const parameter = (address: string, name: string) => new URL(address).searchParams.get(name);
+const box = (page: Page, name: string) => page.getByRole("textbox", {name, exact: true});
+/** A select, or a text box with suggestions. */
+const combobox = (page: Page, name: string) => page.getByRole("combobox", {name, exact: true});
+const button = (page: Page, name: string) => page.getByRole("button", {name, exact: true});
+const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
+const errors = (page: Page) => page.locator(".drawer .message:visible").allTextContents();
 
-test("a layout that is chosen is the plan, on every page from then on", async () => {
-  const {page, problems} = await visit(
-    "pages/layouts?clusters=140&provider=aws&basis=demand&regions=us-east-1,eu-west-1"
-  );
-  await page.getByRole("button", {name: "Choose: One in each region"}).click();
-  await expect.poll(() => page.locator(".layouts th.chosen").textContent()).toContain("One in each region");
-  await expect.poll(() => parameter(page.url(), "layout")).toBe("regional");
-  await goTo(page, "Bill");
-  await expect.poll(() => headlineOf(page)).toMatch(/2 management clusters/);
+test("growth is a rate, a target, a fixed number or milestones", async () => {
+  const {page, problems} = await visit("?clusters=60");
+  await button(page, "+20%/year").click();
+  await enter(page, "Growth rate (%)", "12,5");
+  await inAddress(page).toEqual({growthPercent: "12.5"});
+  await combobox(page, "Growth rate period").selectOption("per month");
+  await inAddress(page).toEqual({clustersPercent: "12.5", per: "month"});
+  await combobox(page, "Growth rate period").selectOption("per year");
+
+  await combobox(page, "Growth model").selectOption("Target cluster count");
+  await enter(page, "Target clusters", "200");
+  await enter(page, "End date", "December 2028");
+  await inAddress(page).toEqual({to: "200", by: "2028-12"});
+  expect(await box(page, "Growth rate (%)").isVisible()).toBe(false);
+
+  await combobox(page, "Growth model").selectOption("Milestones");
+  await button(page, "Add milestone").click();
+  await page.keyboard.type("2028-06\t150\t");
+  await inAddress(page).toEqual({mode: "milestones", milestones: "2028-06:150:", by: "2028-12"});
+  expect(await errors(page)).toEqual([]);
   expect(problems).toEqual([]);
 });
 
-test("an answer on Layouts changes the plan, and environments and the canary reach the configuration", async () => {
-  const {page, problems} = await visit("pages/layouts?clusters=140&provider=aws&basis=demand");
-  await page.getByRole("button", {name: "Yes, with 30 % of the clusters for tests"}).click();
-  await expect.poll(() => page.locator("#environments tbody th").allTextContents()).toEqual(["production", "test"]);
-  await expect.poll(() => parameter(page.url(), "environments")).toBe("production:70%,test:30%");
-  await goTo(page, "Configuration");
-  await page.getByLabel("Sized for").selectOption({label: "canary"});
-  await page.getByText("Values are those of canary").waitFor();
-  expect(problems).toEqual([]);
+test("provider, platform and control plane type are one choice each", async () => {
+  const {page} = await visit("?clusters=60");
+  await openDrawer(page);
+  await combobox(page, "Platform").selectOption("NKP Ultimate");
+  await combobox(page, "Control plane type").selectOption("Hosted (Kamaji)");
+  await inAddress(page).toEqual({platform: "nkp", edition: "ultimate", hostedControlPlanes: "kamaji"});
+  expect(await combobox(page, "NKP edition").isVisible()).toBe(false);
+  await combobox(page, "Platform").selectOption("NKP (auto)");
+  await combobox(page, "Control plane type").selectOption("Machines in each cluster");
+
+  await enter(page, "vCPU", "64");
+  await enter(page, "RAM (GiB)", "256 GiB");
+  await inAddress(page).toEqual({free: "vcpu:64,memoryGiB:256"});
+  const provider = combobox(page, "Infrastructure provider");
+  await provider.selectOption("Azure with AKS");
+  await inAddress(page).toMatchObject({provider: "azure", workersIn: "managed-pools", managedControlPlane: "true"});
+  await page.getByText("No effect on this plan. Applies only on-premises.").first().waitFor({state: "attached"});
+  expect(await box(page, "vCPU").inputValue()).toBe("64");
+
+  await reload(page);
+  await openDrawer(page);
+  expect(await provider.inputValue()).toBe("aks");
+  await provider.selectOption("vSphere");
+  await inAddress(page).toEqual({provider: "vsphere", free: "vcpu:64,memoryGiB:256"});
 });
 
-test("one workload cluster is as large as it is set, and the address keeps it", async () => {
-  const {page, problems} = await visit("pages/workload?clusters=140&basis=demand");
-  await page.getByLabel("Nodes", {exact: true}).fill("500");
+test("retention takes months, and the display currency a code and a rate", async () => {
+  const {page, problems} = await visit("?clusters=60");
+  await openDrawer(page);
+  await page.getByRole("checkbox", {name: "Centralized metrics (Thanos)"}).check();
+  await enter(page, "Object storage retention", "13");
+  expect(await errors(page)).toEqual([expect.stringMatching(/^Object storage retention in years must be/)]);
+  await combobox(page, "Object storage retention unit").selectOption("months");
+
+  await combobox(page, "Currency code").fill("eur");
   await page.keyboard.press("Tab");
-  await expect.poll(() => headlineOf(page)).toMatch(/^A cluster of 500 nodes/);
-  expect([parameter(page.url(), "w.nodes"), parameter(page.url(), "clusters")]).toEqual(["500", "140"]);
-  await page.getByLabel("Nodes", {exact: true}).fill("many");
-  await page.keyboard.press("Tab");
-  await expect.poll(() => page.locator("#cluster .message").first().textContent()).toMatch(/^Nodes must be/);
-  expect(await headlineOf(page)).toMatch(/^A cluster of 500 nodes/);
+  expect(await errors(page)).toEqual([expect.stringMatching(/^Display currency needs an exchange rate/)]);
+  await page.keyboard.type("0.92");
+  await inAddress(page).toEqual({centraliseMetrics: "true", objectRetentionDays: "396", currency: "EUR:0.92"});
+  await expect.poll(() => page.locator(".key-figures").textContent()).toContain("€");
+  expect(await errors(page)).toEqual([]);
   expect(problems).toEqual([]);
 });
 
-test("the configuration is a short list of files, and more of them where somebody wants it", async () => {
-  const {page, problems} = await visit(
-    "pages/configuration?clusters=8&provider=vsphere&platform=cluster-api&basis=demand"
-  );
-  await expect.poll(() => headlineOf(page)).toMatch(/^1?\d files and three steps/);
-  const [file] = await Promise.all([
-    page.waitForEvent("download"),
-    page.getByRole("button", {name: /^Download the \d+ files/}).click()
-  ]);
-  expect(file.suggestedFilename()).toMatch(/[.]zip$/);
-  await page.getByLabel("a test that makes all clusters").check();
-  await expect.poll(() => page.locator("#file-scale-test-create-clusters-sh").count()).toBe(1);
-  await page.getByPlaceholder("Paste a manifest").fill("kube-apiserver --etcd-quorum-read=true");
-  await expect.poll(() => page.locator("td", {hasText: "--etcd-quorum-read"}).count()).toBeGreaterThan(0);
+test("invalid rows stay as typed while the plan keeps its last valid list", async () => {
+  const {page, problems} = await visit("?clusters=60");
+  await button(page, "1 region").click();
+  await enter(page, "Name of region 1", "us, eu");
+  await inAddress(page).toEqual({regions: "us,eu"});
+  await enter(page, "Share (%) of region 1", "70");
+  await enter(page, "Headroom (%)", "30");
+  await inAddress(page).toEqual({regions: "us,eu", headroomPercent: "30"});
+  expect(await errors(page)).toEqual([expect.stringMatching(/^Regions: .* 120%/)]);
+  expect(await box(page, "Share (%) of region 1").inputValue()).toBe("70");
+  await enter(page, "Share (%) of region 2", "30");
+  await inAddress(page).toHaveProperty("regions", "us:0.7,eu:0.3");
+
+  await button(page, "Remove region 1").click();
+  await inAddress(page).toHaveProperty("regions", "eu");
+  await page.keyboard.press("Control+z");
+  await expect.poll(() => box(page, "Share (%) of region 1").inputValue()).toBe("70");
   expect(problems).toEqual([]);
 });
 
-test("a question that is typed into the search leads to its answer, which is unfolded", async () => {
-  const {page, problems, requests} = await visit("pages/bill?clusters=140&basis=demand", {folded: true});
-  expect(requests.filter(({url}) => url.includes("search"))).toEqual([]);
-  await page.getByRole("button", {name: "Search"}).click();
-  await page.getByRole("searchbox").fill("database space exceeded");
-  await page.getByRole("link", {name: /^etcd refuses writes/}).click();
-  await page.locator("#trouble-etcd-nospace").waitFor();
-  expect(parameter(page.url(), "clusters")).toBe("140");
-  expect(problems).toEqual([]);
-});
-
-test("until its answer is there, a page says so, is busy, and shows nothing that speaks of the answer", async () => {
-  const {page} = await visit("pages/workload");
-  let release = () => {};
-  const held = new Promise<void>((resolve) => {
-    release = resolve;
+test("profiles, environments, quotas and residency are entered without a syntax, and pass axe", async () => {
+  const {page, problems} = await visit("?clusters=60&provider=azure&regions=us,eu");
+  await openDrawer(page);
+  await openAll(page, ".drawer details");
+  await button(page, "Add profile").click();
+  await button(page, "Add profile").click();
+  await page.keyboard.press("Control+a");
+  await page.keyboard.type("edge\t240\t1\t0\t");
+  await expect.poll(() => headlineOf(page)).toMatch(/^300 clusters/);
+  await button(page, "Add environment").click();
+  await page.getByRole("group", {name: "Only in these regions of environment 2"}).getByLabel("eu").check();
+  await button(page, "Add quota").click();
+  await combobox(page, "Quota of quota 1").selectOption("vCPU per subscription per region (eu only)");
+  await enter(page, "Limit of quota 1", "350");
+  await page.getByRole("group", {name: "Data residency regions"}).getByLabel("eu").check();
+  await inAddress(page).toMatchObject({
+    classes: "standard:60:3:17:1,edge:240:1:0:1",
+    environments: "production:70%,test:30%@eu",
+    quota: "azure/vcpu@eu:350",
+    residency: "eu"
   });
-  await page.route(/reference\.\w+\.json/, (route) => held.then(() => route.continue()));
-  await page.reload({waitUntil: "commit"});
-  await page.getByRole("heading", {name: "Working it out …"}).waitFor();
-  expect(await page.locator("main").getAttribute("aria-busy")).toBe("true");
-  expect(await page.getByText("This is one of the clusters").isVisible()).toBe(false);
-  release();
-  await page.getByText("This is one of the clusters").waitFor();
-  expect(await page.locator("main").getAttribute("aria-busy")).toBe("false");
-  expect(await page.locator(".chart svg > desc").textContent()).toMatch(/^The fullest first: .*\s%/);
-  await expect.poll(() => page.locator(".table[tabindex]").count()).toBe(0);
+
+  await page.getByLabel("Show settings that have no effect").check();
+  await untilCurrent(page);
+  await keepFewOfAKind(page);
+  await page.evaluate(() => document.querySelector(".drawer")?.scrollTo(0, 0));
+  expect(await violations(page)).toEqual([]);
+  expect(problems).toEqual([]);
+});
+
+test("existing hosts are typed as rows, and lists of clusters, hosts and milestones are imported", async () => {
+  const {page, problems} = await visit("?clusters=60&mode=milestones");
+  await openDrawer(page, "Hosts and prices");
+  await button(page, "Add host size").click();
+  await page.keyboard.type("4\t16\t64\t\t60%\t");
+  await inAddress(page).toHaveProperty("ownHosts", "hosts:4,cores:16,memoryGiB:64,usedPercent:60");
+
+  const importFile = async (label: string, file: string, report: string | RegExp) => {
+    await page.getByLabel(`${label} file`).setInputFiles(`test/fixtures/lists/${file}`);
+    await page.locator(".drawer").getByText(report).first().waitFor({state: "attached"});
+  };
+  await importFile("Cluster profiles", "inventory.csv", /14 rows .* 10/);
+  await importFile("Existing hosts", "tanzu.csv", "No settings were changed");
+  await importFile("Existing hosts", "rvtools-vhost.csv", "one pool");
+  await importFile("Milestones", "milestones-chart-sheet.xlsx", "Imported milestones-chart-sheet.xlsx");
+  await inAddress(page).toMatchObject({
+    milestones: "2027-01-15:300:6000,2027-07:400:8000",
+    ownHosts: expect.stringContaining("hosts2:1,cores2:24,memoryGiB2:256"),
+    classes: expect.stringMatching(/^cluster-1:1:3:4:1,/)
+  });
+  expect(await box(page, "Cores per host of host size 2").inputValue()).toBe("24");
+  expect(problems).toEqual([]);
 });

@@ -1,121 +1,154 @@
-import {readFileSync} from "node:fs";
+/** Tasks that start on one page and end on another, or that change the plan from outside the input bar. */
+
 import type {Page} from "playwright-core";
 import {expect, test} from "vitest";
 import {lines, written} from "../own-cluster.js";
-import {goTo, headlineOf, openDrawer, sheetsOf, visit} from "./browser.js";
-import {settled} from "./settled.js";
-import {pressEach, untilStill} from "./still.js";
+import {downloadOf, enter, goTo, headlineOf, openAll, settingsInAddress, visit} from "./browser.js";
+import {untilCurrent} from "./still.js";
 
-const clusters = (page: Page) => page.getByRole("textbox", {name: "Workload clusters"});
-const button = (page: Page, name: string | RegExp) => page.getByRole("button", {name}).first();
+const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
+const mainText = (page: Page) => page.locator("#observablehq-main").textContent();
+const unfoldAll = (page: Page) => openAll(page, "#observablehq-main details:not(.downloads)");
 
-async function fileOf(page: Page, name: string): Promise<string> {
-  const [file] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
-  return file.path();
-}
+test("the Overview, Cost and BOM pages show the same upfront cost and the same cost per tier", async () => {
+  const {page} = await visit("?clusters=1800&machines=45000&provider=metal3&etcdNodes=own&centraliseMetrics=true");
+  await untilCurrent(page);
+  const upfront = (await page.locator('.key-figures > :has(dt:text("Upfront")) b').textContent()) ?? "";
+  const etcd = () => page.locator('.bom tr:has-text("Dedicated etcd") [data-explain^="cost."]').allTextContents();
+  const etcdCosts = await etcd();
+  expect(etcdCosts).toHaveLength(3);
 
-test("a fleet is typed, moved, taken back, shared, saved and opened again", async () => {
-  const {page, problems} = await visit("pages/bill");
-  const begun = await headlineOf(page);
-  await clusters(page).fill("1.200");
+  await goTo(page, "Cost");
+  await expect.poll(() => mainText(page)).toContain(upfront);
+  await goTo(page, "BOM");
+  await expect.poll(() => page.locator(".bom tfoot").first().textContent()).toContain(upfront);
+  expect((await etcd()).slice(0, 3)).toEqual(etcdCosts);
+});
+
+test("a cost and a quote that are entered on the Cost page reach the Overview", async () => {
+  const {page, problems} = await visit("?clusters=140&provider=aws");
+  const monthly = async () =>
+    Number((await page.locator('.key-figures [data-explain^="cost.eachMonth"]').textContent())?.replace(/\D/g, ""));
+  const before = await monthly();
+
+  await goTo(page, "Cost");
+  await unfoldAll(page);
+  await page.getByRole("textbox", {name: /^Licenses.*month/}).fill("5,000");
   await page.keyboard.press("Enter");
-  await expect.poll(() => headlineOf(page)).toContain("1,200 clusters");
-  await expect.poll(() => page.url()).toContain("clusters=1200"); // a step to undo begins once the inputs rest
-  await page.getByRole("slider", {name: "Workload clusters"}).focus();
-  await pressEach(page, ["ArrowRight"]);
-  await expect.poll(() => clusters(page).inputValue()).toBe("1300");
-  await untilStill(page);
-  expect(page.url()).toContain("clusters=1300");
-  await button(page, /^More/).click();
-  const saved = await fileOf(page, "Save");
-  expect(JSON.parse(readFileSync(saved, "utf8"))).toMatchObject({clusters: 1_300});
-  await button(page, "Undo").click();
-  await expect.poll(() => headlineOf(page)).toContain("1,200 clusters");
-  await clusters(page).fill("many");
-  await page.keyboard.press("Tab");
-  expect(await page.getByRole("alert").filter({hasText: "Workload clusters"}).first().textContent()).toContain(
-    "must be"
-  );
-  await page.getByLabel("Scenario file").setInputFiles(saved);
-  await expect.poll(() => headlineOf(page)).toContain("1,300 clusters");
-  await openDrawer(page);
-  await button(page, "Reset").click();
-  await expect.poll(() => headlineOf(page)).toBe(begun);
-  expect(problems).toEqual([]);
-});
+  await inAddress(page).toMatchObject({clusters: "140", ownCosts: "licences:5000"});
+  await goTo(page, "Overview");
+  expect(await monthly()).toBe(before + 5_000);
 
-test("what is chosen on one page is what the others order, and reasons stay", async () => {
-  const {page, problems} = await visit(
-    "?clusters=140&provider=aws&regions=us-east-1,eu-west-1&to=300&by=2028-12&basis=demand"
-  );
-  expect(await headlineOf(page)).toContain("300 clusters");
-  await page.getByRole("button", {name: "Choose: One in each region"}).click();
-  await expect.poll(() => page.locator(".layouts th.chosen").textContent()).toContain("One in each region");
-  await goTo(page, "Decide");
-  await expect.poll(() => headlineOf(page)).toMatch(/recommend A|A: /);
-  await page.getByLabel("Why, in your own words").fill("Calm nights");
-  await page.keyboard.press("Tab");
-  await goTo(page, "Bill");
-  await expect.poll(() => headlineOf(page)).toContain("2 management clusters");
-  await goTo(page, "Decide");
-  expect(await page.getByLabel("Why, in your own words").inputValue()).toBe("Calm nights");
-  expect(problems).toEqual([]);
-});
-
-test("the decision prints on one sheet, and its steps and order list on the one behind it", async () => {
-  const {page} = await visit("pages/memo?clusters=140&provider=aws&regions=us-east-1,eu-west-1&to=300&by=2028-12", {
-    folded: true
-  });
-  await untilStill(page);
-  expect(await sheetsOf(page)).toBe(2);
-});
-
-test("a cost of one's own is in the total, and an own price in its line", async () => {
-  const {page, problems} = await visit("pages/cost?clusters=140&provider=aws&basis=demand");
-  const total = page.locator("#lines ~ * tfoot .number").first();
-  const before = Number((await total.textContent())?.replaceAll(",", ""));
-  await page.getByLabel("Licences, USD a month").fill("5,000");
-  await page.keyboard.press("Enter");
-  await expect
-    .poll(async () => Number((await total.textContent())?.replaceAll(",", "")))
-    .toBeCloseTo(before + 5_000, 2);
-  expect(page.url()).toContain("clusters=140");
+  await goTo(page, "Cost");
+  await unfoldAll(page);
   await page
-    .getByRole("row", {name: /^Committed for 1 year/})
-    .getByRole("button", {name: "Choose"})
+    .getByRole("row", {name: /1.year/})
+    .getByRole("button", {name: /^(Choose|Select|Use)/})
+    .first()
     .click();
-  await expect.poll(() => headlineOf(page)).toContain("1 year");
+  await inAddress(page).toHaveProperty("commitment", "1yr");
+  await page.getByRole("button", {name: /^AWS, /}).click();
+  await page.getByRole("combobox", {name: "Infrastructure provider"}).selectOption("Nutanix");
+  await inAddress(page).not.toHaveProperty("provider");
+  await untilCurrent(page);
+  await page.getByLabel("Price book file").setInputFiles("test/fixtures/lists/quote.csv");
+  await page.getByText("Use this server").dispatchEvent("click");
+  await inAddress(page).toHaveProperty("prices", expect.stringContaining("onprem/server-usd:13909.75"));
   expect(problems).toEqual([]);
 });
 
-test("a growing fleet says what to do by when, and gives it as a file", async () => {
-  const {page, problems} = await visit("pages/growth?clusters=140&provider=aws&basis=demand");
-  await page.getByRole("button", {name: "Rates, milestones and lead times"}).click();
-  await page.getByLabel("Growth of clusters (%)").fill("100");
-  await page.keyboard.press("Enter");
-  await expect.poll(() => page.locator(".do").textContent()).toContain("1 more management cluster");
+test("faster growth adds a management cluster to the action plan and to the list of purchases", async () => {
+  const {page, problems} = await visit("?clusters=140&provider=aws");
+  await page.getByRole("button", {name: "+20%/year"}).click();
+  await enter(page, "Growth rate (%)", "100");
+  await expect.poll(() => page.locator(".do").textContent()).toMatch(/Add 1 management cluster/);
   await page.keyboard.press("Escape");
-  await expect.poll(() => page.url()).toContain("&clustersPercent=100");
-  await settled(page);
-  const csv = readFileSync(await fileOf(page, "Purchases (CSV)"), "utf8");
-  expect(csv.split("\r\n").length).toBeGreaterThan(2);
+
+  await goTo(page, "Limits");
+  await unfoldAll(page);
+  await untilCurrent(page);
+  expect((await downloadOf(page, "Purchases (CSV)")).split("\r\n").length).toBeGreaterThan(2);
   expect(problems).toEqual([]);
 });
 
-test("the file of a running cluster is dropped on the first page, which then speaks of it", async () => {
-  const {page, problems} = await visit("");
-  await page.evaluate(
-    (text) => {
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([text], "headroom-cluster.txt"));
-      document.body.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}));
-    },
-    written(lines).replace("nodes 4 worker", "nodes 3 worker")
-  );
-  const verdict = page.getByText(/^Your 6 nodes carry your 140 clusters/);
-  await verdict.waitFor();
-  expect(await clusters(page).inputValue()).toBe("140");
-  await page.getByRole("link", {name: "What to change"}).click();
-  await expect.poll(() => headlineOf(page)).toMatch(/^Your 6 nodes are big enough/);
+test("a quota that is entered on the Limits page stays in the address", async () => {
+  const {page, problems} = await visit("pages/limits?clusters=3&machines=18&provider=azure&priceBook=onprem&v=6");
+  const name = "Your quota: vCPU per subscription per region";
+  const row = page.getByRole("row").filter({has: page.getByRole("textbox", {name, exact: true})});
+  await expect.poll(() => row.textContent()).toContain("quota of 108 vCPU"); // 36 for each cluster
+  await enter(page, name, "350");
+  await expect.poll(() => row.textContent()).toContain("until you reach 10 clusters");
+  await inAddress(page).toMatchObject({quota: "azure/vcpu:350"});
+  await enter(page, name, "");
+  await expect.poll(() => row.textContent()).toContain("Ask Azure");
   expect(problems).toEqual([]);
+});
+
+test("environments and the canary reach the Deploy page, which downloads and checks files", async () => {
+  const {page, problems} = await visit("pages/configuration?clusters=140&environments=production:70%25,test:30%25");
+  await unfoldAll(page);
+  await page.getByLabel("Sized for").selectOption({label: "canary"});
+  await expect.poll(() => new URL(page.url()).searchParams.get("c.for")).toBe("canary");
+
+  const zip = page.getByRole("button", {name: /^Download .*\d+ files/}).first();
+  const [file] = await Promise.all([page.waitForEvent("download"), zip.click()]);
+  expect(file.suggestedFilename()).toMatch(/\.zip$/);
+  await page.getByRole("checkbox", {name: /scale test/i}).check();
+  await expect.poll(() => page.locator("#file-scale-test-create-clusters-sh").count()).toBe(1);
+  await page.getByPlaceholder("Paste a manifest").fill("kube-apiserver --etcd-quorum-read=true");
+  await expect.poll(() => page.locator("td", {hasText: "--etcd-quorum-read"}).count()).toBeGreaterThan(0);
+  expect(problems).toEqual([]);
+});
+
+test("a snapshot that is dropped on the Overview is checked on the Health check page", async () => {
+  const {page} = await visit("");
+  await page.evaluate((text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], "headroom-cluster.txt"));
+    document.body.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}));
+  }, written(lines));
+  await inAddress(page).toHaveProperty("clusters", "140");
+  await goTo(page, "Health check");
+  await expect.poll(() => mainText(page)).toContain("Loaded: headroom-cluster.txt");
+});
+
+test("the size of one workload cluster stays in the address, and survives a typing error", async () => {
+  const {page, problems} = await visit("pages/workload?clusters=140");
+  await enter(page, "Nodes", "500");
+  await expect.poll(() => headlineOf(page)).toMatch(/500.node/);
+  const parameters = new URL(page.url()).searchParams;
+  expect([parameters.get("w.nodes"), parameters.get("clusters")]).toEqual(["500", "140"]);
+
+  await enter(page, "Nodes", "many");
+  await page.getByText(/^Nodes must be/).waitFor();
+  expect(await headlineOf(page)).toMatch(/500.node/);
+  expect(problems).toEqual([]);
+});
+
+test("the search leads to a setting and to a folded answer, and keeps the plan", async () => {
+  const {page, problems, requests} = await visit("?clusters=140", {folded: true});
+  expect(requests.filter(({url}) => url.includes("search"))).toEqual([]);
+  const search = async (query: string, result: RegExp) => {
+    await page.getByRole("button", {name: "Search"}).click();
+    await page.getByRole("searchbox").fill(query);
+    await page.getByRole("dialog").getByRole("link", {name: result}).first().click();
+  };
+
+  await search("cloud discount", /^Cloud discount/);
+  await expect.poll(() => page.locator(":focus").getAttribute("id")).toBe("field-cloud-discount");
+  await search("database space exceeded", /^etcd rejects writes/);
+  await page.locator("#trouble-etcd-nospace").waitFor();
+  expect(settingsInAddress(page).clusters).toBe("140");
+  expect(problems).toEqual([]);
+});
+
+test.each([
+  ["limits.html?clusters=60#quotas", "provider"],
+  ["configuration.html#file-of-another-plan", "files"],
+  ["operations.html#trouble-etcd-full", "troubleshooting"]
+])("%s is not in this plan and leads to the section %s", async (address, id) => {
+  const {page} = await visit(`pages/${address}`, {folded: true});
+  const isInView = (id: string) =>
+    scrollY > 0 && (document.getElementById(id)?.getBoundingClientRect().top ?? innerHeight) < innerHeight;
+  await expect.poll(() => page.evaluate(isInView, id)).toBe(true);
 });

@@ -23,7 +23,8 @@ export function describeSwitch(tier: OptionalTierId, plan: Plan, {lines}: Bom): 
   const lockedByGuide = traitsOf(scenario).byTier ? "Set by the guide" : "";
 
   if (tier === "thanos") {
-    const isFromGuide = isOn && !scenario.centraliseMetrics;
+    const isInGuideDesign = plan.tier.id === "xl" || plan.tier.id === "extreme";
+    const isFromGuide = isOn && (!scenario.centraliseMetrics || isInGuideDesign);
     return {
       isOn,
       changes: {centraliseMetrics: !isOn},

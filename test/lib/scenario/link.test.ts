@@ -1,11 +1,6 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {
-  formatLink,
-  pageParametersOf,
-  parseLink,
-  parseStoredLink
-} from "../../../src/lib/scenario/link.js";
+import {formatLink, pageParametersOf, parseLink, parseStoredLink} from "../../../src/lib/scenario/link.js";
 import {VERSION} from "../../../src/lib/scenario/released.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";

@@ -58,6 +58,9 @@ const periodColumn = (label: string): Column => ({
   ]
 });
 
+/** A rate below 1 keeps its percent sign, because 0.5 alone could mean 50%. */
+const rateText = (percent: number): string => numberText(percent) + (percent && Math.abs(percent) < 1 ? "%" : "");
+
 /** An annual rate is stored as `growthPercent`, and a monthly rate as `clustersPercent`. */
 const growthRateForm: Form = {
   label: "Growth rate (%)",
@@ -67,8 +70,8 @@ const growthRateForm: Form = {
     periodColumn("Growth rate")
   ],
   toRows({scenario: {growthPercent, clustersPercent, per}}) {
-    if (growthPercent !== "auto") return [{value: numberText(growthPercent), per: "year"}];
-    return [{value: clustersPercent === "auto" ? "" : numberText(clustersPercent), per}];
+    if (growthPercent !== "auto") return [{value: rateText(growthPercent), per: "year"}];
+    return [{value: clustersPercent === "auto" ? "" : rateText(clustersPercent), per}];
   },
   toChanges(rows) {
     const rate = readCell(rows, VALUE, "Growth rate", {...fields.growthPercent, percents: true});

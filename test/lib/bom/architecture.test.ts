@@ -1,0 +1,78 @@
+import {sum} from "d3";
+import {describe, expect, test} from "vitest";
+import {type Architecture, buildArchitecture, cardTitle, findBlastRadius} from "../../../src/lib/bom/architecture.js";
+import {buildBom} from "../../../src/lib/bom/bom.js";
+import {plan} from "../../../src/lib/plan/plan.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
+import {USD} from "../../../src/lib/text/currency.js";
+import {onprem} from "../../priced.js";
+
+function architectureOf(input: ScenarioInput): Architecture {
+  const planned = plan(input, onprem);
+  return buildArchitecture(planned, buildBom(planned, {currency: USD}));
+}
+
+describe("buildArchitecture", () => {
+  test("splits 1,800 clusters evenly across three regions with two management clusters each", () => {
+    const {regions, globalRegion} = architectureOf(xl);
+    expect(globalRegion).toBe("us-west");
+    expect(regions.map(({name, workloadClusters, machines}) => [name, workloadClusters, machines])).toEqual([
+      ["us-west", 600, 15_000],
+      ["us-east", 600, 15_000],
+      ["eu", 600, 15_000]
+    ]);
+    expect(regions.flatMap(({cards}) => cards.map((card) => card.workloadClusters))).toEqual(Array(6).fill(300));
+  });
+
+  test.each([1, 6, 200])("draws every VM once with %i management clusters", (managementClusters) => {
+    const input = {...xl, managementClusters};
+    const {global, regions} = architectureOf(input);
+    const cards = regions.flatMap((region) => region.cards);
+    const outsideCards = [...global, ...regions.flatMap(({shared}) => shared)];
+    const vms =
+      sum(cards, ({ids, pools}) => ids.length * sum(pools, ({quantity}) => quantity)) +
+      sum(outsideCards, ({quantity}) => quantity);
+
+    expect(vms).toBe(plan(input, onprem).bought?.totals.instances.plan);
+    expect(new Set(cards.flatMap(({ids}) => ids)).size).toBe(managementClusters);
+    expect(cards.length).toBeLessThanOrEqual(12);
+  });
+
+  test("names the region that manages a region without management clusters", () => {
+    const [, remote] = architectureOf({...xl, layout: "multi"}).regions;
+    expect(remote).toMatchObject({name: "us-east", managedFrom: "us-west", cards: []});
+  });
+});
+
+describe("cardTitle", () => {
+  test.each([
+    [["mc1"], "mc1"],
+    [["mc9", "mc10", "mc11"], "mc9–mc11"],
+    [["mc1", "mc3", "mc4"], "mc1 and 2 more"]
+  ])("%j is %s", (ids, title) => {
+    expect(cardTitle({ids})).toBe(title);
+  });
+});
+
+describe("findBlastRadius", () => {
+  test("a region of a regional layout takes down only its own third", () => {
+    const blastRadius = findBlastRadius("eu", plan(xl, onprem), onprem);
+    expect(blastRadius).toMatchObject({down: 600, unmanaged: 0, dependentRegions: [], losesGlobalTier: false});
+    expect(blastRadius?.share).toBeCloseTo(1 / 3);
+  });
+
+  test("the home region of a centralized layout leaves the other regions unmanaged", () => {
+    expect(findBlastRadius("us-west", plan({...xl, layout: "multi"}, onprem), onprem)).toMatchObject({
+      down: 600,
+      unmanaged: 1_200,
+      share: 1,
+      dependentRegions: ["us-east", "eu"],
+      losesGlobalTier: true
+    });
+  });
+
+  test("an unknown region has none", () => {
+    expect(findBlastRadius("apac", plan(xl, onprem), onprem)).toBeUndefined();
+  });
+});

@@ -1,0 +1,28 @@
+import {describe, expect, test} from "vitest";
+import {findDesignZones} from "../../../src/lib/plan/design-zones.js";
+import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {catalog} from "../../library.js";
+
+const xl = {...openingScenario, clusters: 1_800, machines: 45_000};
+
+// With 20% headroom a Prism Central holds 10,000 VMs, so every 30,000 machines add a management cluster to each region.
+describe("findDesignZones", () => {
+  test("marks the first stop beyond each 30,000 machines", () => {
+    expect(findDesignZones(xl, "machines", {min: 22_000, max: 90_000, step: 1_000}, catalog)).toEqual([
+      {from: 22_000, managementClusters: 3},
+      {from: 31_000, managementClusters: 6},
+      {from: 61_000, managementClusters: 9}
+    ]);
+  });
+
+  test("keeps 25 machines per cluster if the sliders are linked", () => {
+    const zones = findDesignZones(xl, "linked-clusters", {min: 900, max: 3_600, step: 50}, catalog);
+    expect(zones.map(({from}) => from)).toEqual([900, 1_250, 2_450]);
+  });
+
+  test("keeps the machines if the sliders are unlinked", () => {
+    expect(findDesignZones(xl, "clusters", {min: 900, max: 3_600, step: 50}, catalog)).toEqual([
+      {from: 900, managementClusters: 6}
+    ]);
+  });
+});

@@ -1,0 +1,52 @@
+import {describe, expect, test} from "vitest";
+import {plan} from "../../../src/lib/plan/plan.js";
+import {
+  describeConstraint,
+  describeDesign,
+  describeOtherSizing,
+  describeProblem
+} from "../../../src/lib/plan/summary.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
+import {catalog} from "../../library.js";
+
+// A Prism Central manages 12,500 VMs. Each XL region has 15,000, so it needs two management clusters; the guide has one.
+describe("describeDesign", () => {
+  test.each<[ScenarioInput, string]>([
+    [{clusters: 1}, "1 cluster needs 1 management cluster"],
+    [xl, "1,800 clusters need 6 management clusters in 3 regions"],
+    [{...xl, managementClusters: 9}, "1,800 clusters on 9 management clusters in 3 regions"],
+    [{...xl, basis: "guide"}, "The guide sizes 1,800 clusters with 3 management clusters in 3 regions"]
+  ])("headline %#", (input, headline) => {
+    expect(describeDesign(plan(input, catalog))).toBe(headline);
+  });
+});
+
+describe("describeProblem", () => {
+  test("is empty within the limits", () => {
+    expect(describeProblem(plan(xl, catalog), catalog)).toBe("");
+  });
+
+  test("names the load and the limit that it exceeds", () => {
+    expect(describeProblem(plan({...xl, managementClusters: 3}, catalog), catalog)).toMatch(/15,000.*12,500/);
+  });
+});
+
+describe("describeConstraint", () => {
+  test("names the limit that sets the number of management clusters", () => {
+    expect(describeConstraint(plan(xl, catalog))).toMatch(/Prism Central sets the count/);
+  });
+
+  test("names the closest limit if one management cluster is enough", () => {
+    expect(describeConstraint(plan({clusters: 60}, catalog))).toMatch(/^Closest limit: .*Prism Central, at 9\.6%/); // 1,200 of 12,500
+  });
+});
+
+describe("describeOtherSizing", () => {
+  test("compares each sizing method with the other", () => {
+    expect(describeOtherSizing(plan(xl, catalog), catalog)).toMatch(/XL design uses 3 management .* exceeds a limit/);
+    expect(describeOtherSizing(plan({...xl, basis: "guide"}, catalog), catalog)).toMatch(
+      /^Calculated sizing uses 6 management clusters and [\d,]+ vCPU\.$/
+    );
+  });
+});

@@ -1,0 +1,138 @@
+import {describe, expect, test} from "vitest";
+import {plan} from "../../../src/lib/plan/plan.js";
+import type {Field} from "../../../src/lib/scenario/field-kinds.js";
+import {type FieldKey, fieldKeys, fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {amountForms} from "../../../src/lib/scenario/forms/amount-forms.js";
+import {amountLabels} from "../../../src/lib/scenario/forms/amount-labels.js";
+import {fleetForms} from "../../../src/lib/scenario/forms/fleet-forms.js";
+import type {Changes, Form, FormContext, Row} from "../../../src/lib/scenario/forms/form.js";
+import {whyIrrelevant} from "../../../src/lib/scenario/forms/relevance.js";
+import {fromDays, unitForms} from "../../../src/lib/scenario/forms/unit-forms.js";
+import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
+import {VERSION} from "../../../src/lib/scenario/released.js";
+import {bookOfScenario, completeScenario} from "../../../src/lib/scenario/scenario.js";
+import {catalog} from "../../library.js";
+import {catalogs} from "../../priced.js";
+
+const forms = {...amountForms, ...fleetForms, ...unitForms} satisfies Record<string, Form>;
+type FormKey = keyof typeof forms;
+
+function contextOf(query: string): FormContext {
+  const {input, problems} = parseLink(`?${query}&v=${VERSION}`, catalog);
+  expect(problems).toEqual([]);
+  return {input, scenario: completeScenario(input, catalog), catalog: catalogs[bookOfScenario(input)]};
+}
+
+const submit = (key: FormKey, rows: readonly Row[], query = ""): Changes =>
+  forms[key].toChanges(rows, contextOf(query));
+
+describe("forms", () => {
+  test("every structured field has a form", () => {
+    const scalars = ["text", "number", "date", "switch", "choice"];
+    expect(fieldKeys.filter((key) => !scalars.includes(fields[key].type) && !(key in forms))).toEqual([]);
+  });
+
+  test("every name that a field accepts has a box", () => {
+    for (const key of Object.keys(amountLabels) as (keyof typeof amountLabels)[])
+      expect(Object.keys(amountLabels[key]).sort(), key).toEqual([...fields[key].names].sort());
+  });
+
+  test.each<[FormKey, string]>([
+    ["regions", "provider=aws&regions=us:0.7@us-east-1,eu:0.3"],
+    ["classes", "classes=edge:2400:1:0:0,large:12:3:97:1"],
+    ["environments", "regions=us,eu&environments=production:62.125%25,test:37.875%25@eu=production"],
+    ["environments", "classes=a:5:1:0:0,b:5:3:3:1&environments=shops:4/a,lab:6"],
+    ["environments", "environments=production,test"],
+    ["milestones", "mode=milestones&milestones=2027-01-15:300:6000,2027-07:1400"],
+    ["ownHosts", "ownHosts=hosts:4,cores:64,usedPercent:60,hosts2:2,cores2:32,usedPercent2:0"],
+    ["residency", "regions=us,eu&residency=eu"],
+    ["regionRtt", "regions=us,eu&regionRtt=eu/us:90"],
+    ["quota", "provider=azure&regions=us,eu&quota=azure/vcpu:350,azure/vcpu@eu:100,aws/vpcs:9"],
+    ["components", "components=harbor:1,velero:0"],
+    ["prices", "prices=onprem/server-usd:13909.75,onprem/support-rate:0.125"],
+    ["measured", "measured=etcdDbMB:1.125"],
+    ["currency", "currency=CAD:1.385"],
+    ["currency", "currency=credits:2"],
+    ["objectRetentionDays", "objectRetentionDays=396"],
+    ["prometheusRetentionDays", "prometheusRetentionDays=1.5"],
+    ["growthPercent", "growthPercent=-5"],
+    ["growthPercent", "growthPercent=0.5"],
+    ["growthPercent", "clustersPercent=2&per=month"],
+    ["clustersNumber", "mode=linear&clustersNumber=5&per=month"]
+  ])("%s keeps the value of %s", (key, query) => {
+    const context = contextOf(query);
+    const changes = forms[key].toChanges(forms[key].toRows(context), context);
+    const edited = {...context.input, [key]: undefined, ...changes} as ScenarioInput;
+    expect(formatLink(edited, catalog)).toBe(formatLink(context.input, catalog));
+  });
+
+  test.each<[FormKey, Row[], RegExp]>([
+    ["regions", [{name: "us", percent: "70"}], /^Regions: .*100%.*70%/],
+    ["regions", [{name: "global", percent: "100"}], /^Regions must not use the name "global"/],
+    ["environments", [{name: "test", percent: "half"}], /^Environments, row 1: Share must be .*"half"/],
+    ["milestones", [{}, {date: "soon", clusters: "5"}], /^Milestones, row 2: date must be .*"soon"/],
+    ["ownHosts", [{cores: "64"}], /^Existing hosts, row 1: Hosts is required/],
+    ["ownHosts", [{hosts: "4", cores: "64"}, {hosts: "2"}], /^Existing hosts, row 2: Cores per host is required/],
+    ["machineSizes", [{workerVcpu: "0"}], /^Machine sizes: Worker vCPU must be a number from 1 to 10,000/],
+    ["currency", [{code: "eur"}], /^Display currency needs an exchange rate.* EUR/],
+    ["currency", [{code: "euro", value: "1"}], /^Display currency must be a three-letter code.*"euro"/],
+    ["objectRetentionDays", [{value: "13", unit: "years"}], /^Object storage retention in years must be .* to 10,/]
+  ])("%s rejects %j with its name and the cause", (key, rows, message) => {
+    expect(() => submit(key, rows)).toThrow(message);
+  });
+
+  test("a renamed region keeps its residency, latency, quota and environments", () => {
+    const query = "regions=us,eu&residency=eu&regionRtt=us/eu:90&quota=aws/vcpu@eu:50&environments=a,b@eu";
+    const rows = ["us", "emea"].map((name) => ({name, percent: "50"}));
+    expect(submit("regions", rows, query)).toMatchObject({
+      residency: ["emea"],
+      regionRtt: {"us/emea": 90},
+      quota: {"aws/vcpu@emea": 50},
+      environments: [{name: "a"}, {name: "b", regions: ["emea"]}]
+    });
+  });
+
+  test("the fleet keeps its size when the last profile is removed", () => {
+    expect(submit("classes", [], "classes=edge:40:1:2:1")).toEqual({classes: undefined, clusters: 40, machines: 120});
+  });
+
+  test.each([
+    [45, "days", 45],
+    [13, "months", 396],
+    [1, "years", 365],
+    [10, "years", 3_650]
+  ])("a retention of %i %s is %i days", (count, unit, days) => {
+    expect(submit("objectRetentionDays", [{value: String(count), unit}])).toEqual({objectRetentionDays: days});
+    expect(fromDays(days)).toEqual({count, unit});
+  });
+});
+
+describe("whyIrrelevant", () => {
+  /** Returns other values of a field with a single value. */
+  function otherValues(key: FieldKey): unknown[] {
+    const field: Field = fields[key];
+    if (field.type === "choice") return [...field.options];
+    if (field.type === "number") return [Math.min(field.max, 5)];
+    return field.type === "switch" ? [true, false] : [];
+  }
+
+  function resultOf(input: ScenarioInput): unknown {
+    const {bought, cost, management} = plan(input, catalogs[bookOfScenario(input)]);
+    return [bought?.totals, cost?.month, cost?.upfront, management.clusters];
+  }
+
+  test.each([
+    "clusters=300",
+    "clusters=300&provider=aws&layout=single",
+    "clusters=1800&basis=guide&regions=us,eu",
+    "provider=metal3&classes=edge:40:1:2:1"
+  ])("the settings that it reports for %s change neither hardware nor cost", (query) => {
+    const context = contextOf(query);
+    const irrelevant = fieldKeys.filter((key) => whyIrrelevant(key, context));
+    const before = resultOf(context.input);
+    expect(irrelevant.length).toBeGreaterThan(5);
+    for (const key of irrelevant)
+      for (const value of otherValues(key))
+        expect.soft(resultOf({...context.input, [key]: value}), `${key}=${value}`).toEqual(before);
+  });
+});
