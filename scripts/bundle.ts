@@ -111,10 +111,17 @@ function askedFor(file: string, pattern: RegExp, text = readFileSync(file, "utf8
 /** Modules of the site and of packages; those of Framework stay as they are. */
 const isOwn = (file: string) => /[\\/]_(import|node)[\\/]/.test(file);
 
-/** Modules of Framework are named as they were, relative to a component. */
+/**
+ * Leaves the paths of Framework's modules as they are. They are relative to src/components, where the bundles end up, so an
+ * import from a subdirectory would break a site that is hosted below a path.
+ */
 const framework: Plugin = {
   name: "framework",
-  setup: ({onResolve}) => onResolve({filter: /_observablehq/}, ({path}) => ({path, external: true}))
+  setup: ({onResolve}) =>
+    onResolve({filter: /_observablehq/}, ({path, importer}) => {
+      if (!/_import[\\/]components[\\/].+[\\/]/.test(importer)) return {path, external: true};
+      return {errors: [{text: `${importer} imports observablehq:stdlib, so it must be directly in src/components`}]};
+    })
 };
 
 /** Framework's copies of packages do not say that they do nothing by being loaded, so that what nobody uses would stay. */

@@ -1,8 +1,8 @@
 /** Lets users drop a health check snapshot on the Overview. The code that reads it loads with the first drop. */
 
 import {FileAttachment} from "observablehq:stdlib";
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {el} from "../dom.js";
+import type {Catalog} from "../lib/catalog/tables.js";
+import {el} from "./dom.js";
 
 export function snapshotDropArea(catalog: Catalog): HTMLElement {
   const root = el("div", "");
@@ -13,8 +13,8 @@ export function snapshotDropArea(catalog: Catalog): HTMLElement {
     event.preventDefault();
     removeEventListener("drop", onDrop); // the box listens for later drops itself
 
-    const tables = FileAttachment("../../data/verify.json").json();
-    const {ownCluster} = await import("../own-cluster.js");
+    const tables = FileAttachment("../data/verify.json").json();
+    const {ownCluster} = await import("./own-cluster.js");
     const box = ownCluster(await tables, catalog);
     root.append(box);
     box.read(files);
