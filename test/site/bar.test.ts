@@ -39,7 +39,7 @@ test("results follow a mouse drag, and slower results are dimmed until they are 
   await moveTo(0.8);
   await expect.poll(() => headlineOf(page)).toMatch(/^3,\d+ clusters need 9 management clusters/);
   expect(await monthly.textContent()).not.toBe(before);
-  expect(await page.locator(".architecture .tag").allTextContents()).toEqual(["new", "new", "new"]);
+  expect(await page.locator(".region:has(.tag) .card.new b").allTextContents()).toEqual(["mc3", "mc6", "mc9"]);
   expect(await figure(page, "Management clusters").locator(".delta").textContent()).toBe("+3");
   expect(await clusterSlider(page).boundingBox()).toEqual(track);
   expect(new Set(await dimmed.jsonValue())).toEqual(new Set([true]));

@@ -85,20 +85,20 @@ test("retention takes months, and the display currency a code and a rate", async
 test("invalid rows stay as typed while the plan keeps its last valid list", async () => {
   const {page, problems} = await visit("?clusters=60");
   await button(page, "1 region").click();
-  await enter(page, "Name of region 1", "us, eu");
+  await enter(page, "Region 1: Name", "us, eu");
   await inAddress(page).toEqual({regions: "us,eu"});
-  await enter(page, "Share (%) of region 1", "70");
+  await enter(page, "Region 1: Share (%)", "70");
   await enter(page, "Headroom (%)", "30");
   await inAddress(page).toEqual({regions: "us,eu", headroomPercent: "30"});
   expect(await errors(page)).toEqual([expect.stringMatching(/^Regions: .* 120%/)]);
-  expect(await box(page, "Share (%) of region 1").inputValue()).toBe("70");
-  await enter(page, "Share (%) of region 2", "30");
+  expect(await box(page, "Region 1: Share (%)").inputValue()).toBe("70");
+  await enter(page, "Region 2: Share (%)", "30");
   await inAddress(page).toHaveProperty("regions", "us:0.7,eu:0.3");
 
   await button(page, "Remove region 1").click();
   await inAddress(page).toHaveProperty("regions", "eu");
   await page.keyboard.press("Control+z");
-  await expect.poll(() => box(page, "Share (%) of region 1").inputValue()).toBe("70");
+  await expect.poll(() => box(page, "Region 1: Share (%)").inputValue()).toBe("70");
   expect(problems).toEqual([]);
 });
 
@@ -112,10 +112,10 @@ test("profiles, environments, quotas and residency are entered without a syntax,
   await page.keyboard.type("edge\t240\t1\t0\t");
   await expect.poll(() => headlineOf(page)).toMatch(/^300 clusters/);
   await button(page, "Add environment").click();
-  await page.getByRole("group", {name: "Only in these regions of environment 2"}).getByLabel("eu").check();
+  await page.getByRole("group", {name: "Environment 2: Only in these regions"}).getByLabel("eu").check();
   await button(page, "Add quota").click();
-  await combobox(page, "Quota of quota 1").selectOption("vCPU per subscription per region (eu only)");
-  await enter(page, "Limit of quota 1", "350");
+  await combobox(page, "Quota 1: Quota").selectOption("vCPU per subscription per region (eu only)");
+  await enter(page, "Quota 1: Limit", "350");
   await page.getByRole("group", {name: "Data residency regions"}).getByLabel("eu").check();
   await inAddress(page).toMatchObject({
     classes: "standard:60:3:17:1,edge:240:1:0:1",
@@ -152,6 +152,6 @@ test("existing hosts are typed as rows, and lists of clusters, hosts and milesto
     ownHosts: expect.stringContaining("hosts2:1,cores2:24,memoryGiB2:256"),
     classes: expect.stringMatching(/^cluster-1:1:3:4:1,/)
   });
-  expect(await box(page, "Cores per host of host size 2").inputValue()).toBe("24");
+  expect(await box(page, "Host size 2: Cores per host").inputValue()).toBe("24");
   expect(problems).toEqual([]);
 });

@@ -81,7 +81,7 @@ export function architectureSection(
 
   const diagram = render();
   const legend = clusterTiers.map((tier) => poolLegend(tier, diagram));
-  return el("div", "architecture", heading(live, architecture), drawing, status, el("div", "pools", legend));
+  return el("div", "architecture", heading(live, architecture), status, drawing, el("div", "pools", legend));
 }
 
 function heading({plan}: LivePlan, architecture: Architecture): HTMLElement {
@@ -144,6 +144,7 @@ function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
   const title = el("button", {type: "button", class: "region-name", "aria-pressed": String(isDown)}, name);
   title.ariaLabel = `${name}: show blast radius`;
   const linesBefore = before.lines.filter((line) => line.region === name);
+  const newIds = managementClustersOf(lines).slice(managementClustersOf(linesBefore).length);
   const totals = state ? statusTag(state) : lines.length > 0 && el("small", "", summary(lines, linesBefore));
   const remote = managedFrom !== name && el("div", "card off", el("small", "", `Managed from ${managedFrom}`));
   const fleet = `${formatCount(region.workloadClusters, "clusters")}, ${formatCount(region.machines, "machines")}`;
@@ -152,7 +153,7 @@ function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
     "div",
     `zone region ${state ?? ""}`,
     el("p", "", title, totals),
-    cards.map((card) => clusterCard(card, diagram)),
+    cards.map((card) => clusterCard(card, newIds)),
     shared.length > 0 && el("div", "card", el("p", "", el("b", "", "Regional services")), squares(shared)),
     remote,
     el("small", "fleet", fleet)
@@ -161,9 +162,14 @@ function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
   return box;
 }
 
-function clusterCard(card: ClusterCard, {before}: Diagram): HTMLElement {
+function managementClustersOf(lines: readonly BomLine[]): string[] {
+  return [...new Set(lines.map(({managementCluster}) => managementCluster))].filter(Boolean);
+}
+
+/** @param newIds the region's management clusters beyond its number in the baseline; the ids themselves shift as regions grow */
+function clusterCard(card: ClusterCard, newIds: readonly string[]): HTMLElement {
   const {ids, pools, environment, workloadClusters} = card;
-  const added = ids.filter((id) => !before.lines.some(({managementCluster}) => managementCluster === id)).length;
+  const added = ids.filter((id) => newIds.includes(id)).length;
   const isGroup = ids.length > 1;
   const title = el(
     "p",

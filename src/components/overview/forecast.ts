@@ -8,7 +8,9 @@ import {deferred, el} from "../dom.js";
 import type {Background} from "../live-plan.js";
 import {isCurrent} from "../scenario.js";
 
-export function forecastSection(current: Background<Forecast>, baseline?: Background<Forecast>): HTMLElement {
+export function forecastSection(current?: Background<Forecast>, baseline?: Background<Forecast>): HTMLElement {
+  if (!current) return el("p", "aside", "Calculating the forecast…");
+
   const {plan, currency, input, value: forecast} = current;
   const describesOwnHardware = hasKnownHosts(plan.scenario) || ownNodesOf(plan.scenario).length > 0;
   return deferred(

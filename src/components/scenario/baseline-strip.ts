@@ -22,7 +22,7 @@ export function baselineStrip(store: ScenarioStore): HTMLElement {
     changes.replaceChildren(
       ...(changed
         ? [el("b", "", "What-if"), " ", el("span", "delta", changed)]
-        : [el("span", "hint", "Drag a slider or change a setting to compare it with this baseline.")])
+        : [el("span", "hint", "Change any input to compare it with this baseline.")])
     );
     // A button with the disabled attribute would lose the focus as soon as it was pressed.
     reset.ariaDisabled = String(!changed);

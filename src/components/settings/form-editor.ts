@@ -1,6 +1,7 @@
 /** Renders the form of a structured setting. Invalid rows stay as they were typed, and the plan keeps the last valid value. */
 
 import {type Cell, type Form, type FormContext, FormError, type Row} from "../../lib/scenario/forms/form.js";
+import {upperFirst} from "../../lib/text/format.js";
 import {button, el} from "../dom.js";
 import {type ApplyChanges, errorMessage, type FieldInput, TYPING_PAUSE_MS} from "../inputs.js";
 import {type FormCell, formCell} from "./form-cell.js";
@@ -100,7 +101,7 @@ export function formEditor(form: Form, help: string, apply: ApplyChanges): Field
         else body.append(createRow(line, row));
       }
       for (const [index, column] of columns.entries()) {
-        const name = list ? `${column.label} of ${list.noun} ${row + 1}` : column.label;
+        const name = list ? `${upperFirst(list.noun)} ${row + 1}: ${column.label}` : column.label;
         cells[row]?.[index]?.update(column, texts[column.name] ?? "", name);
       }
     }

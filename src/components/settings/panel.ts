@@ -94,7 +94,7 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
 
     for (const [key, setting] of settings) {
       const reason = whyIrrelevant(key, context);
-      const isWanted = showsAll.checked || key in set || requested.has(key);
+      const isWanted = showsAll.checked || (key in set && key in input) || requested.has(key);
       setting.input.show(context);
       setting.note.textContent = reason && `No effect on this plan. ${reason}`;
       setting.element.hidden = key === "edition" ? !hasSeparateEdition(scenario) : Boolean(reason) && !isWanted;

@@ -4,7 +4,7 @@ import {displayCurrency, USD} from "../../text/currency.js";
 import {quoted} from "../../text/parse.js";
 import {fields} from "../fields.js";
 import {ASSUMED_PERCENT} from "../growth-fields.js";
-import {type Column, type Form, FormError, numberText, optionsOf, readCell} from "./form.js";
+import {type Column, type Form, FormError, numberText, type Option, optionsOf, readCell} from "./form.js";
 
 const VALUE = {row: 0, column: "value"};
 
@@ -31,10 +31,15 @@ function retentionForm(key: "objectRetentionDays" | "prometheusRetentionDays"): 
   return {
     label,
     layout: "inline",
-    columns: () => [
-      {name: "value", label},
-      {name: "unit", label: `${label} unit`, control: "select", options: optionsOf(["days", "months", "years"])}
-    ],
+    columns(_, [row]) {
+      const options = ["day", "month", "year"].map(
+        (unit): Option => [`${unit}s`, row?.value === "1" ? unit : `${unit}s`]
+      );
+      return [
+        {name: "value", label},
+        {name: "unit", label: `${label} unit`, control: "select", options}
+      ];
+    },
     toRows({scenario}) {
       const {count, unit} = fromDays(scenario[key]);
       return [{value: numberText(count), unit}];
