@@ -103,7 +103,8 @@ test("200 management clusters fit on the screen and download as SVG", async () =
 });
 
 test("the drawer leaves the results visible, and Escape closes an explanation before the drawer", async () => {
-  const {page} = await visit("");
+  const {page} = await visit("?clusters=60");
+  await untilCurrent(page);
   await openDrawer(page);
   const drawer = page.locator(".drawer");
   const figures = (await page.locator(".key-figures").boundingBox()) ?? {x: 0, width: Number.NaN};

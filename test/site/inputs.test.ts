@@ -15,6 +15,14 @@ const button = (page: Page, name: string) => page.getByRole("button", {name, exa
 const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
 const errors = (page: Page) => page.locator(".drawer .message:visible").allTextContents();
 
+/** Types one text into each cell, starting at the one that has the focus. */
+async function typeCells(page: Page, ...texts: readonly string[]): Promise<void> {
+  for (const text of texts) {
+    await page.keyboard.type(text);
+    await page.keyboard.press("Tab");
+  }
+}
+
 test("growth is a rate, a target, a fixed number or milestones", async () => {
   const {page, problems} = await visit("?clusters=60");
   await button(page, "+20%/year").click();
@@ -32,7 +40,7 @@ test("growth is a rate, a target, a fixed number or milestones", async () => {
 
   await combobox(page, "Growth model").selectOption("Milestones");
   await button(page, "Add milestone").click();
-  await page.keyboard.type("2028-06\t150\t");
+  await typeCells(page, "2028-06", "150");
   await inAddress(page).toEqual({mode: "milestones", milestones: "2028-06:150:", by: "2028-12"});
   expect(await errors(page)).toEqual([]);
   expect(problems).toEqual([]);
@@ -109,7 +117,7 @@ test("profiles, environments, quotas and residency are entered without a syntax,
   await button(page, "Add profile").click();
   await button(page, "Add profile").click();
   await page.keyboard.press("Control+a");
-  await page.keyboard.type("edge\t240\t1\t0\t");
+  await typeCells(page, "edge", "240", "1", "0");
   await expect.poll(() => headlineOf(page)).toMatch(/^300 clusters/);
   await button(page, "Add environment").click();
   await page.getByRole("group", {name: "Environment 2: Only in these regions"}).getByLabel("eu").check();
@@ -136,7 +144,7 @@ test("existing hosts are typed as rows, and lists of clusters, hosts and milesto
   const {page, problems} = await visit("?clusters=60&mode=milestones");
   await openDrawer(page, "Hosts and prices");
   await button(page, "Add host size").click();
-  await page.keyboard.type("4\t16\t64\t\t60%\t");
+  await typeCells(page, "4", "16", "64", "", "60%");
   await inAddress(page).toHaveProperty("ownHosts", "hosts:4,cores:16,memoryGiB:64,usedPercent:60");
 
   const importFile = async (label: string, file: string, report: string | RegExp) => {

@@ -47,7 +47,7 @@ test("a page is busy and shows only its heading until its data has loaded", asyn
   await page.route(/reference\.\w+\.json/, (route) => held.then(() => route.continue()));
   await page.reload({waitUntil: "commit"});
   await page.locator("h1 observablehq-loading").waitFor();
-  const section = page.locator("#observablehq-main h2").first();
+  const section = page.locator("#cluster");
   expect(await page.locator("main").getAttribute("aria-busy")).toBe("true");
   expect(await section.isVisible()).toBe(false);
 

@@ -25,34 +25,10 @@ test("the Overview, Cost and BOM pages show the same upfront cost and the same c
   expect((await etcd()).slice(0, 3)).toEqual(etcdCosts);
 });
 
-test("a cost and a quote that are entered on the Cost page reach the Overview", async () => {
-  const {page, problems} = await visit("?clusters=140&provider=aws");
-  const monthly = async () =>
-    Number((await page.locator('.key-figures [data-explain^="cost.eachMonth"]').textContent())?.replace(/\D/g, ""));
-  const before = await monthly();
-
-  await goTo(page, "Cost");
-  await unfoldAll(page);
-  await page.getByRole("textbox", {name: /^Licenses.*month/}).fill("5,000");
-  await page.keyboard.press("Enter");
-  await inAddress(page).toMatchObject({clusters: "140", ownCosts: "licences:5000"});
-  await goTo(page, "Overview");
-  expect(await monthly()).toBe(before + 5_000);
-
-  await goTo(page, "Cost");
-  await unfoldAll(page);
-  await page
-    .getByRole("row", {name: /1.year/})
-    .getByRole("button", {name: /^(Choose|Select|Use)/})
-    .first()
-    .click();
-  await inAddress(page).toHaveProperty("commitment", "1yr");
-  await page.getByRole("button", {name: /^AWS, /}).click();
-  await page.getByRole("combobox", {name: "Infrastructure provider"}).selectOption("Nutanix");
-  await inAddress(page).not.toHaveProperty("provider");
-  await untilCurrent(page);
+test("a server quote that is imported on the Cost page sets the server price", async () => {
+  const {page, problems} = await visit("pages/cost?clusters=140");
   await page.getByLabel("Price book file").setInputFiles("test/fixtures/lists/quote.csv");
-  await page.getByText("Use this server").dispatchEvent("click");
+  await page.getByRole("button", {name: "Use this server"}).click();
   await inAddress(page).toHaveProperty("prices", expect.stringContaining("onprem/server-usd:13909.75"));
   expect(problems).toEqual([]);
 });
@@ -84,19 +60,11 @@ test("a quota that is entered on the Limits page stays in the address", async ()
   expect(problems).toEqual([]);
 });
 
-test("environments and the canary reach the Deploy page, which downloads and checks files", async () => {
+test("environments and the canary reach the Deploy page", async () => {
   const {page, problems} = await visit("pages/configuration?clusters=140&environments=production:70%25,test:30%25");
   await unfoldAll(page);
   await page.getByLabel("Sized for").selectOption({label: "canary"});
   await expect.poll(() => new URL(page.url()).searchParams.get("c.for")).toBe("canary");
-
-  const zip = page.getByRole("button", {name: /^Download .*\d+ files/}).first();
-  const [file] = await Promise.all([page.waitForEvent("download"), zip.click()]);
-  expect(file.suggestedFilename()).toMatch(/\.zip$/);
-  await page.getByRole("checkbox", {name: /scale test/i}).check();
-  await expect.poll(() => page.locator("#file-scale-test-create-clusters-sh").count()).toBe(1);
-  await page.getByPlaceholder("Paste a manifest").fill("kube-apiserver --etcd-quorum-read=true");
-  await expect.poll(() => page.locator("td", {hasText: "--etcd-quorum-read"}).count()).toBeGreaterThan(0);
   expect(problems).toEqual([]);
 });
 

@@ -10,20 +10,32 @@ import {amountLabel} from "./forms/amount-labels.js";
 import {fieldText, shownValue} from "./link.js";
 import {changedFields, completeScenario} from "./scenario.js";
 
-/** Returns one phrase per changed setting, such as "+600 clusters" or "Provider: AWS". Values that merely follow another setting are left out. */
-export function describeChanges(baseline: ScenarioInput, input: ScenarioInput, catalog: Catalog): string[] {
+/** Returns the settings that differ between two scenarios. Values that merely follow another setting are left out. */
+export function findChangedSettings(baseline: ScenarioInput, input: ScenarioInput, catalog: Catalog): FieldKey[] {
   const before = completeScenario(baseline, catalog);
   const after = completeScenario(input, catalog);
   const isSet = {...changedFields(baseline, catalog), ...changedFields(input, catalog)};
+  return fieldKeys.filter((key) => (isSize(key) || key in isSet) && fieldText(key, before) !== fieldText(key, after));
+}
 
-  const sizes = (["clusters", "machines"] as const).flatMap((key) => {
+/** Returns one phrase per changed setting, such as "+600 clusters" or "Provider: AWS". */
+export function describeChanges(baseline: ScenarioInput, input: ScenarioInput, catalog: Catalog): string[] {
+  const before = completeScenario(baseline, catalog);
+  const after = completeScenario(input, catalog);
+  const changed = findChangedSettings(baseline, input, catalog);
+
+  const sizes = changed.filter(isSize).map((key) => {
     const change = after[key] - before[key];
-    return change ? `${formatDelta(change)} ${Math.abs(change) === 1 ? key.slice(0, -1) : key}` : [];
+    return `${formatDelta(change)} ${Math.abs(change) === 1 ? key.slice(0, -1) : key}`;
   });
-  const isChanged = (key: FieldKey) =>
-    key in isSet && key !== "clusters" && key !== "machines" && fieldText(key, before) !== fieldText(key, after);
-  const settings = fieldKeys.filter(isChanged).map((key) => `${fields[key].label}: ${describeValue(key, after)}`);
+  const settings = changed
+    .filter((key) => !isSize(key))
+    .map((key) => `${fields[key].label}: ${describeValue(key, after)}`);
   return [...sizes, ...settings];
+}
+
+function isSize(key: FieldKey): key is "clusters" | "machines" {
+  return key === "clusters" || key === "machines";
 }
 
 /** Returns the value of a setting in words, without the syntax of links and flags. */
