@@ -2,15 +2,14 @@
 
 import type {SliderKind} from "../../lib/plan/design-zones.js";
 import {type FieldKey, fields, type Scenario} from "../../lib/scenario/fields.js";
-import {growthModelOf} from "../../lib/scenario/forms/growth-model.js";
-import {ASSUMED_PERCENT} from "../../lib/scenario/growth-fields.js";
+import {describeGrowth} from "../../lib/scenario/forms/growth-model.js";
 import {optionText} from "../../lib/scenario/link.js";
 import {runsOn} from "../../lib/scenario/runs-on.js";
 import {applyPreset, scaleTierPresets} from "../../lib/scenario/scale-tiers.js";
 import {completeScenario, defaultMachines} from "../../lib/scenario/scenario.js";
 import {findScaleTier} from "../../lib/sizing/guide.js";
 import {platformIdOf} from "../../lib/sizing/platform.js";
-import {formatCount, formatNumber, formatShort} from "../../lib/text/format.js";
+import {formatCount, formatShort} from "../../lib/text/format.js";
 import {button, el, segmentedControl} from "../dom.js";
 import {designZones} from "../draws.js";
 import {type FleetSlider, fleetSlider} from "./slider.js";
@@ -68,19 +67,6 @@ function settingShortcuts(editField: (key: FieldKey) => void) {
     }
   };
   return {elements, show};
-}
-
-/** Summarizes the growth in a few words: "+20%/year" or "Grows to 600". */
-function describeGrowth(scenario: Scenario): string {
-  const {to, growthPercent, clustersPercent, clustersNumber, per} = scenario;
-  const signed = (value: number) => `${value < 0 ? "−" : "+"}${Math.abs(value)}`;
-  const model = growthModelOf(scenario);
-
-  if (to !== "none") return `Grows to ${formatNumber(to)}`;
-  if (model === "linear") return `${signed(clustersNumber)} clusters/${per}`;
-  if (model === "milestones") return "Milestones";
-  if (growthPercent !== "auto") return `${signed(growthPercent)}%/year`;
-  return `${signed(clustersPercent === "auto" ? ASSUMED_PERCENT : clustersPercent)}%/${per}`;
 }
 
 function shortPlatformName(scenario: Scenario): string {

@@ -1,6 +1,8 @@
 /** Presents the growth fields of a scenario as one choice. */
 
+import {formatNumber} from "../../text/format.js";
 import type {Scenario} from "../fields.js";
+import {ASSUMED_PERCENT} from "../growth-fields.js";
 
 export type GrowthModel = Scenario["mode"] | "target";
 
@@ -16,3 +18,16 @@ export const growthModelNames: Readonly<Record<GrowthModel, string>> = {
   linear: "Fixed number",
   milestones: "Milestones"
 };
+
+/** Summarizes the growth in a few words: "+20%/year" or "Grows to 600". */
+export function describeGrowth(scenario: Scenario): string {
+  const {to, growthPercent, clustersPercent, clustersNumber, per} = scenario;
+  const signed = (value: number) => `${value < 0 ? "−" : "+"}${Math.abs(value)}`;
+  const model = growthModelOf(scenario);
+
+  if (to !== "none") return `Grows to ${formatNumber(to)}`;
+  if (model === "linear") return `${signed(clustersNumber)} clusters/${per}`;
+  if (model === "milestones") return "Milestones";
+  if (growthPercent !== "auto") return `${signed(growthPercent)}%/year`;
+  return `${signed(clustersPercent === "auto" ? ASSUMED_PERCENT : clustersPercent)}%/${per}`;
+}
