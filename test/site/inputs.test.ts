@@ -24,7 +24,7 @@ async function typeCells(page: Page, ...texts: readonly string[]): Promise<void>
 }
 
 test("growth is a rate, a target, a fixed number or milestones", async () => {
-  const {page, problems} = await visit("?clusters=60");
+  const {page, problems} = await visit("?clusters=60", {permissions: ["clipboard-write"]});
   await button(page, "+20%/year").click();
   await enter(page, "Growth rate (%)", "12,5");
   await inAddress(page).toEqual({growthPercent: "12.5"});
@@ -42,6 +42,9 @@ test("growth is a rate, a target, a fixed number or milestones", async () => {
   await button(page, "Add milestone").click();
   await typeCells(page, "2028-06", "150");
   await inAddress(page).toEqual({mode: "milestones", milestones: "2028-06:150:", by: "2028-12"});
+  await page.evaluate(() => navigator.clipboard.writeText("2028-01\t100\t2000\n2028-09\t180\t4000"));
+  await page.keyboard.press("Control+v");
+  await inAddress(page).toHaveProperty("milestones", "2028-01:100:2000,2028-09:180:4000");
   expect(await errors(page)).toEqual([]);
   expect(problems).toEqual([]);
 });

@@ -21,6 +21,7 @@ test("the Overview, Cost and BOM pages show the same upfront cost and the same c
   await goTo(page, "Cost");
   await expect.poll(() => mainText(page)).toContain(upfront);
   await goTo(page, "BOM");
+  await page.getByRole("button", {name: "By tier"}).click();
   await expect.poll(() => page.locator(".bom tfoot").first().textContent()).toContain(upfront);
   expect((await etcd()).slice(0, 3)).toEqual(etcdCosts);
 });
@@ -103,7 +104,7 @@ test("the search leads to a setting and to a folded answer, and keeps the plan",
   };
 
   await search("cloud discount", /^Cloud discount/);
-  await expect.poll(() => page.locator(":focus").getAttribute("id")).toBe("field-cloud-discount");
+  await page.getByRole("textbox", {name: "Cloud discount"}).and(page.locator(":focus")).waitFor();
   await search("database space exceeded", /^etcd rejects writes/);
   await page.locator("#trouble-etcd-nospace").waitFor();
   expect(settingsInAddress(page).clusters).toBe("140");

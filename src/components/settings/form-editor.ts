@@ -129,6 +129,19 @@ export function formEditor(form: Form, help: string, apply: ApplyChanges): Field
     add?.focus();
   }
 
+  function pasteTable(event: ClipboardEvent): void {
+    const text = event.clipboardData?.getData("text/plain") ?? "";
+    if (!form.fromTable || !/[\t\n]/.test(text.trim())) return;
+
+    event.preventDefault();
+    try {
+      replaceRows(form.fromTable(text));
+    } catch (error) {
+      if (!(error instanceof FormError)) throw error;
+      showError(error);
+    }
+  }
+
   function show(next: FormContext): void {
     context = next;
     const saved = form.toRows(context);
@@ -145,6 +158,7 @@ export function formEditor(form: Form, help: string, apply: ApplyChanges): Field
   const title = el("span", "form-title", label);
   const parts = layout === "inline" ? [title, body, hint] : [title, hint, body, add];
   const element = el("div", {class: `form as-${layout}`, role: "group", "aria-label": label}, parts, message);
+  element.addEventListener("paste", pasteTable);
   if (!form.hint) element.title = help;
   return Object.assign(element, {show});
 }

@@ -104,7 +104,7 @@ function priceNames(book: PriceBook | undefined): Option[] {
 }
 
 export const amountForms: Readonly<Record<BoxesKey | ListKey, Form>> = {
-  free: boxesForm("free", "Unused capacity in each region, with one host down. Fill in what you know."),
+  free: boxesForm("free", "Unused N+1 capacity in each region. All values are optional."),
   machineSizes: boxesForm(
     "machineSizes",
     "Used for quotas and licenses. The defaults are 8 vCPU and 32 GiB per worker, and half of that per control plane machine."

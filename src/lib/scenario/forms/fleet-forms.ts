@@ -14,9 +14,10 @@ import {
   toDrafts,
   withEqualShares
 } from "../drafts.js";
-import {nameInSize, type Region, sizesIn} from "../field-kinds.js";
+import {type Milestone, nameInSize, type Region, sizesIn} from "../field-kinds.js";
 import {fields, type Scenario} from "../fields.js";
 import {fromDrafts as readMilestoneRows} from "../milestones.js";
+import {readMilestones} from "../milestones-table.js";
 import {controlPlanes, parseField, sumOfClasses} from "../parse.js";
 import {
   type Changes,
@@ -223,22 +224,26 @@ const environmentsForm: Form = {
   }
 };
 
+function milestoneRow({date, clusters, machines}: Milestone): Row {
+  return {date: date.replace(/-01$/, ""), clusters: numberText(clusters), machines: numberText(machines)};
+}
+
 const milestonesForm: Form = {
   label: fields.milestones.label,
   layout: "table",
-  hint: () => "In date order. Without a machine count, clusters keep their current size.",
+  hint: () => "Type them in date order, or paste a table. Without a machine count, clusters keep their current size.",
   list: {noun: "milestone", most: fields.milestones.most, add: (rows) => [...rows, {}]},
   columns: () => [
     {name: "date", label: "Date", placeholder: "YYYY-MM", width: 1.3},
     {name: "clusters", label: "Clusters"},
     {name: "machines", label: "Machines", placeholder: "Auto"}
   ],
-  toRows: ({scenario}) =>
-    scenario.milestones.map(({date, clusters, machines}) => ({
-      date: date.replace(/-01$/, ""),
-      clusters: numberText(clusters),
-      machines: numberText(machines)
-    })),
+  toRows: ({scenario}) => scenario.milestones.map(milestoneRow),
+  fromTable(text) {
+    const read = readMilestones(text);
+    if ("problem" in read) throw new FormError(`${fields.milestones.label}, ${read.problem}.`);
+    return read.milestones.map(milestoneRow);
+  },
   toChanges(rows) {
     const tableRows = rows.map(({date = "", clusters = "", machines = ""}, index) => ({
       place: `row ${index + 1}`,

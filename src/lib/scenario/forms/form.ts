@@ -60,6 +60,12 @@ export interface Form {
   readonly toRows: (context: FormContext) => readonly Row[];
   /** Adjusts the other rows after the row at `index` was edited. */
   readonly afterEdit?: (rows: readonly Row[], index: number) => readonly Row[];
+  /**
+   * Reads a table that was pasted into a cell. It replaces all rows.
+   *
+   * @throws FormError if the table is invalid
+   */
+  readonly fromTable?: (text: string) => readonly Row[];
   /** @throws FormError if the rows are invalid */
   readonly toChanges: (rows: readonly Row[], context: FormContext) => Changes;
 }
