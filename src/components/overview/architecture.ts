@@ -13,6 +13,7 @@ import {type Bom, type BomLine, type TierId, tierName} from "../../lib/bom/bom.j
 import {describeSizes, sumLines} from "../../lib/bom/groups.js";
 import {describeSwitch, type OptionalTierId, optionalTierIds} from "../../lib/bom/switches.js";
 import type {OverviewDetails} from "../../lib/risk/overview.js";
+import {GLOBAL} from "../../lib/scenario/parse.js";
 import {convertAmounts, formatAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
 import {delta} from "../delta.js";
@@ -37,6 +38,9 @@ let failedRegion: string | undefined;
 /** A pool with more VMs than this is drawn as a bar with a count. */
 const MAX_SQUARES = 24;
 
+/** More regions than this wrap, and a connector would seem to join a region to the one above it. */
+const MAX_CONNECTED_REGIONS = 3;
+
 const clusterTiers: readonly TierId[] = [
   "control-plane",
   "etcd",
@@ -54,37 +58,36 @@ export function architectureSection(
   const bom = bomOf(live, live.currency);
   const before = bomOf(baseline, live.currency);
   const architecture = buildArchitecture(live.plan, bom);
-  const root = el("div", "architecture");
+  const drawing = el("div", "");
+  const status = el("p", {class: "blast-radius", role: "status"});
 
   function onSelectRegion(name: string): void {
     failedRegion = failedRegion === name ? undefined : name;
     render();
   }
 
-  function render(): void {
+  /** Redraws the regions. The status line stays in place, so that screen readers announce its new text. */
+  function render(): Diagram {
     const blastRadius = failedRegion === undefined ? undefined : findBlastRadius(failedRegion, live.plan, live.catalog);
     const diagram = {live, bom, before, details, blastRadius, onSelectRegion};
     const regions = architecture.regions.map((region) => regionBox(region, diagram));
-    root.replaceChildren(
-      heading(live, architecture),
+    const isConnected = architecture.global.length > 0 && regions.length <= MAX_CONNECTED_REGIONS;
+    drawing.replaceChildren(
       globalTier(architecture, diagram),
-      el("div", `regions${architecture.global.length ? " connected" : ""}`, regions),
-      el("p", {class: "blast-radius", role: "status"}, describeBlastRadius(blastRadius)),
-      el(
-        "div",
-        "pools",
-        clusterTiers.map((tier) => poolLegend(tier, diagram))
-      )
+      el("div", isConnected ? "regions connected" : "regions", regions)
     );
+    status.replaceChildren(el("span", "", describeBlastRadius(blastRadius)));
+    return diagram;
   }
 
-  render();
-  return root;
+  const diagram = render();
+  const legend = clusterTiers.map((tier) => poolLegend(tier, diagram));
+  return el("div", "architecture", heading(live, architecture), status, drawing, el("div", "pools", legend));
 }
 
 function heading({plan}: LivePlan, architecture: Architecture): HTMLElement {
   const {basis} = plan.scenario;
-  const methods = {demand: "Calculated", guide: "Guide"};
+  const methods = {demand: "Calculated", guide: "Guide", ...(basis === "larger" && {larger: "Larger of the two"})};
   const sizeBy = segmentedControl("Size by", methods, basis, (next) => change({basis: next}));
   const download = async () => {
     const {architectureSvg} = await import("../../lib/export/architecture-svg.js");
@@ -124,10 +127,12 @@ function globalTier({global, globalRegion}: Architecture, diagram: Diagram): HTM
 
   const place = global.length > 0 && el("small", "", ` hosted in ${globalRegion}`);
   const state = blastRadius?.losesGlobalTier && statusTag("down");
+  const globalBefore = before.lines.filter(({region}) => region === GLOBAL);
+  const totals = global.length > 0 && el("small", "", summary(global, globalBefore));
   return el(
     "div",
     `zone global${state ? " down" : ""}`,
-    el("p", "", el("span", "", el("b", "", "Global tier"), place), state),
+    el("p", "", el("span", "", el("b", "", "Global tier"), place), state || totals),
     el("div", "cards", card("fleet", vms), card("thanos", vms), card("object-storage", storage))
   );
 }
@@ -141,6 +146,7 @@ function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
   const title = el("button", {type: "button", class: "region-name", "aria-pressed": String(isDown)}, name);
   title.ariaLabel = `${name}: show blast radius`;
   const linesBefore = before.lines.filter((line) => line.region === name);
+  const newIds = managementClustersOf(lines).slice(managementClustersOf(linesBefore).length);
   const totals = state ? statusTag(state) : lines.length > 0 && el("small", "", summary(lines, linesBefore));
   const remote = managedFrom !== name && el("div", "card off", el("small", "", `Managed from ${managedFrom}`));
   const fleet = `${formatCount(region.workloadClusters, "clusters")}, ${formatCount(region.machines, "machines")}`;
@@ -149,7 +155,7 @@ function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
     "div",
     `zone region ${state ?? ""}`,
     el("p", "", title, totals),
-    cards.map((card) => clusterCard(card, diagram)),
+    cards.map((card) => clusterCard(card, newIds)),
     shared.length > 0 && el("div", "card", el("p", "", el("b", "", "Regional services")), squares(shared)),
     remote,
     el("small", "fleet", fleet)
@@ -158,9 +164,14 @@ function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
   return box;
 }
 
-function clusterCard(card: ClusterCard, {before}: Diagram): HTMLElement {
+function managementClustersOf(lines: readonly BomLine[]): string[] {
+  return [...new Set(lines.map(({managementCluster}) => managementCluster))].filter(Boolean);
+}
+
+/** @param newIds the region's management clusters beyond its number in the baseline; the ids themselves shift as regions grow */
+function clusterCard(card: ClusterCard, newIds: readonly string[]): HTMLElement {
   const {ids, pools, environment, workloadClusters} = card;
-  const added = ids.filter((id) => !before.lines.some(({managementCluster}) => managementCluster === id)).length;
+  const added = ids.filter((id) => newIds.includes(id)).length;
   const isGroup = ids.length > 1;
   const title = el(
     "p",
