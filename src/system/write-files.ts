@@ -15,7 +15,8 @@ export function writeFiles(
   files: readonly Pick<ConfigFile, "path" | "text" | "language" | "isPrivate">[],
   {force = false} = {}
 ): string | undefined {
-  if (!force && !isEmpty(directory)) throw new Error("is not empty. Choose another directory, or add --force to write to it.");
+  if (!force && !isEmpty(directory))
+    throw new Error("is not empty. Choose another directory, or add --force to write to it.");
   const placed = files.map((file) => ({...file, target: targetOf(directory, file.path)}));
   for (const {target} of placed) refuseLinks(directory, target);
   refuseLinks(directory, resolve(directory, BACKUPS));
