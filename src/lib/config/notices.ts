@@ -2,7 +2,7 @@ import {compareVersions} from "../catalog/versions.js";
 import {factsOf, managerOf} from "../catalog/vocabulary.js";
 import {withInfeasibleText} from "../plan/headline.js";
 import {allManaged, type Plan} from "../plan/plan.js";
-import {monthText} from "../text/dates.js";
+import {dayText} from "../text/dates.js";
 import {formatCount, formatList, formatNumber} from "../text/format.js";
 import type {ConfigFile, ConfigValue} from "./config-file.js";
 import type {ConfigContext, ConfigVersions} from "./context.js";
@@ -54,7 +54,7 @@ function versionPlaces({plan, tables, versions}: ConfigContext): Places {
   return {
     ...versions,
     ...support,
-    ended: support.ended && formatDay(support.ended),
+    ended: support.ended && dayText(support.ended),
     tested: `${managementFrom} to ${newest}`,
     isUntested: compareVersions(kubernetes, managementFrom) < 0 || compareVersions(kubernetes, newest) > 0,
     pairs: plan.notices
@@ -68,12 +68,6 @@ function versionPlaces({plan, tables, versions}: ConfigContext): Places {
         .map((row) => ({...row, name: names[component]}))
     )
   };
-}
-
-/** Formats an ISO date as "August 18, 2026". */
-function formatDay(date: string): string {
-  const [month, year] = monthText(date).split(" ");
-  return `${month} ${Number(date.slice(8))}, ${year}`;
 }
 
 export function configHeadline(files: readonly ConfigFile[], {plan, versions, catalog}: ConfigContext): string {

@@ -1,5 +1,5 @@
 import {MONTHS_PER_YEAR} from "../model/sums.js";
-import {monthText} from "../text/dates.js";
+import {dayText, monthText} from "../text/dates.js";
 
 const DAY_MS = 86_400_000;
 
@@ -32,12 +32,6 @@ export function firstOfNextMonth(date: string): string {
 /** Formats a date as "March 2027" if it is the first of a month, and otherwise as "March 15, 2027". */
 export function dateText(date: string): string {
   return date.endsWith("-01") ? monthText(date) : dayText(date);
-}
-
-/** Formats a date with its day, even on the first of a month: "March 1, 2027". */
-export function dayText(date: string): string {
-  const [month, year] = monthText(date).split(" ");
-  return `${month} ${Number(date.slice(8))}, ${year}`;
 }
 
 function timeOf(date: string): number {

@@ -1,8 +1,9 @@
 import {median, pairs, sum} from "d3-array";
-import {addMonths, dayText} from "../growth/dates.js";
+import {addMonths} from "../growth/dates.js";
 import type {Estimate} from "../model/estimates.js";
 import {rowById} from "../model/rows.js";
 import {say} from "../model/say.js";
+import {dayText} from "../text/dates.js";
 import {toThreeDigits} from "../text/format.js";
 import type {OwnCluster} from "../verify/cluster.js";
 import {measured, measuredValues} from "../verify/limits.js";

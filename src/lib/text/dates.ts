@@ -170,3 +170,9 @@ export function monthText(date: string): string {
   const [year, month] = date.split("-");
   return `${upperFirst(months[Number(month) - 1]?.[0] ?? "")} ${year}`;
 }
+
+/** Formats a date with its day, even on the first of a month: "March 1, 2027". */
+export function dayText(date: string): string {
+  const [month, year] = monthText(date).split(" ");
+  return `${month} ${Number(date.slice(8))}, ${year}`;
+}
