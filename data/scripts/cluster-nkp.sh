@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Creates a workload cluster with NKP and waits until it is available. Usage: ./cluster.sh NAME [SIZE]
+# Creates a workload cluster with NKP and waits until it is available. Usage: ./cluster.sh NAME [SIZE].
 #
 # Set CONTROL_PLANE_ENDPOINT_HOST to an unused IP address.
 # Set LOAD_BALANCER_RANGE to an unused IP range, such as 10.0.0.20-10.0.0.29.

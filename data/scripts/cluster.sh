@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Creates a workload cluster and waits until it is available. Usage: ./cluster.sh NAME [SIZE]
+# Creates a workload cluster and waits until it is available. Usage: ./cluster.sh NAME [SIZE].
 #
 # Export per-cluster values first. For example, set CONTROL_PLANE_ENDPOINT_HOST to an unused IP address.
 # For GitOps, set OUT=FILE to write the manifest to a file instead of applying it.

@@ -43,7 +43,7 @@
   storage: {driver: csi.hetzner.cloud, comesWithCluster: true}
   note: Create the machine snapshot first, with kubeadm and containerd installed. The machines have public IP addresses and no firewall.
   needs:
-    - If `values.sh` requires an image, a snapshot for your Kubernetes version, built with https://image-builder.sigs.k8s.io. The upstream CAPH template instead installs Kubernetes on Ubuntu whenever it starts a machine.
+    - A machine image for your Kubernetes version, if `values.sh` requires one. Build it as a snapshot with https://image-builder.sigs.k8s.io. The upstream CAPH template instead installs Kubernetes on Ubuntu whenever it starts a machine.
     - A firewall in the project that selects the `machine_type` label, because the machines have public IP addresses.
   later:
     - Hetzner limits each project to 3,600 API requests per hour. For additional clusters, export the `HCLOUD_TOKEN` of another project. Never change the token of a running cluster.
