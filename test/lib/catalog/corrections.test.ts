@@ -30,6 +30,6 @@ test("explainStated(id) comes to the same sums on its own way", () => {
     ]);
   }
   expect(() => explainStated(catalog, "nothing", "low")).toThrowError(
-    "stated.nothing.low: is not a total of the guide"
+    "stated.nothing.low: is not a total in the NKP scaling guide"
   );
 });

@@ -56,7 +56,7 @@ test("loadCatalog() names a low bound above its high one", async () => {
   await expect(
     changed("guide/bill.csv", "3,3,,,4,6,16,24", "3,3,,,7,6,16,24")
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: guide/bill.csv row small/control-plane, column vcpuLow: 7 lies above vcpuHigh, 6]`
+    `[Error: guide/bill.csv row small/control-plane, column vcpuLow: 7 is greater than vcpuHigh (6)]`
   );
 });
 
@@ -85,12 +85,12 @@ test("loadConfigTables(data/) reads every flag with its meaning and evidence", (
 test("loadConfigTables(wrong rows) names file, row and column", () => {
   const row = (cells: string) => (text: string) => `${text}${cells}\n`;
   expect(() => load("flags/flags.csv", row("x,core,--x,int,v1.5,,v1.4,,X,capi,main.go,published,"))).toThrow(
-    "flags/flags.csv row x, column removed: v1.4 does not lie after v1.5"
+    "flags/flags.csv row x, column removed: v1.4 must be later than v1.5"
   );
   expect(() =>
     load("flags/flags.csv", row("x,core,--machine-concurrency,int,v1.5,,,10,X,nobody,main.go,published,"))
   ).toThrow(
-    /row x, column source: nobody is not in the list\n.*overlaps another row of --machine-concurrency\n.*row x, column default: stands in flag-defaults/
+    /row x, column source: nobody is not in the list\n.*overlaps another row for --machine-concurrency\n.*row x, column default: already defined in flag-defaults/
   );
   expect(() => load("flags/versions.csv", row("x,etcd,3.8,3008,,,etcd,Tags,published,"))).toThrow(
     /flags\/versions.csv row \d+, column version: must be a version such as v1.13/
@@ -103,5 +103,5 @@ test("loadConfigTables(wrong rows) names file, row and column", () => {
 test("staleRows(today) names rows past their review date, none on the day itself", () => {
   expect(staleRows(library, "2026-11-22")).toEqual([]);
   expect(staleRows(library, "2027-03-31")).toEqual([]);
-  expect(staleRows(library, "2027-04-01")).toContain("sources.csv row capi: was to be reviewed by 2027-03-31");
+  expect(staleRows(library, "2027-04-01")).toContain("sources.csv row capi: review was due by 2027-03-31");
 });

@@ -134,12 +134,12 @@ test("no price from another tool's test data, or from somebody's quote, counts a
   const [throughput, published] = ["medium,,,infracost,", "ebs_volume_test.golden,published,"];
   const file = "prices/aws/services.csv";
   await expect(changed(file, [throughput, "high,,,infracost,"])).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: prices/aws/services.csv row aws/us-east-1/gp3/throughput, column confidence: must not be high as infracost is an estimate]`
+    `[Error: prices/aws/services.csv row aws/us-east-1/gp3/throughput, column confidence: must not be high because infracost is an estimate]`
   );
   await expect(
     changed(file, ["ebs_volume_test.golden,estimate,", published])
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: prices/aws/services.csv row aws/us-east-1/gp3/throughput, column kind: must be estimate as infracost is one, got published]`
+    `[Error: prices/aws/services.csv row aws/us-east-1/gp3/throughput, column kind: must be estimate because infracost is an estimate, got published]`
   );
 });
 
@@ -158,7 +158,7 @@ test("loadPriceBook() names gaps between tiers, instances without a shape and te
   await expect(
     changed("prices/aws/instances.csv", ["3yr,0.08357,", "3yr,0.9,"])
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: prices/aws/instances.csv row aws/us-east-1/m8i.xlarge/3yr, column usd: 0.9 lies above aws/us-east-1/m8i.xlarge/on-demand, 0.21168]`
+    `[Error: prices/aws/instances.csv row aws/us-east-1/m8i.xlarge/3yr, column usd: 0.9 is higher than the shorter-term price aws/us-east-1/m8i.xlarge/on-demand (0.21168)]`
   );
 });
 
@@ -172,7 +172,7 @@ test("loadPriceBook() names wrong cells by file, row and column", async () => {
   await expect(
     changed("prices/traffic.csv", ["0.01,0.05,0.2", "0.01,0.5,0.2"])
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: prices/traffic.csv row traffic/queried-share, column likely: 0.01, 0.5, 0.2 are not in order]`
+    `[Error: prices/traffic.csv row traffic/queried-share, column likely: must satisfy low ≤ likely ≤ high, got 0.01, 0.5, 0.2]`
   );
 });
 

@@ -34,7 +34,7 @@ test("readTable(csv) names file, row, column and what the cell takes", () => {
     `[Error: guide/tiers.csv row 4, column id: must be one of small, medium, large, xl, extreme, got "huge"]`
   );
   expect(broken("medium,Medium", "small,Medium")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: guide/tiers.csv row 3, column id: small is there twice]`
+    `[Error: guide/tiers.csv row 3, column id: small appears twice]`
   );
 });
 
@@ -54,13 +54,13 @@ test("readTable(yaml) names file, line and key", () => {
   const change = (from: string, to: string) => () =>
     readTable("corrections.yaml", corrections.replace(from, to), correctionRow);
   expect(change("kind: arithmetic", "kind: wrong")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: corrections.yaml line 4, column kind: must be one of arithmetic, rounding, missing, scope, contradiction, flag, metric, manifest, got "wrong"]`
+    `[Error: corrections.yaml line 5, column kind: must be one of arithmetic, rounding, missing, scope, contradiction, flag, metric, manifest, got "wrong"]`
   );
   expect(change('matters: "bill#stated"', 'matters: "cost"')).toThrowErrorMatchingInlineSnapshot(
-    `[Error: corrections.yaml line 4, column matters: must be a page of the workbook, with or without an anchor, got "cost"]`
+    `[Error: corrections.yaml line 5, column matters: must be a site page with an optional anchor, such as targets#etcd, got "cost"]`
   );
   expect(change("sources: [S001]", "sources: []")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: corrections.yaml line 4, column sources: must name at least one source, got []]`
+    `[Error: corrections.yaml line 5, column sources: must name at least one source, got []]`
   );
   expect(change("- id: stated-small-storage", "- id: [")).toThrowError(/^corrections\.yaml line \d+: /);
   expect(() => readTable("corrections.yaml", "a: 1", correctionRow)).toThrowErrorMatchingInlineSnapshot(

@@ -40,7 +40,9 @@ test("defaultOf(clustercache) follows the flag through its names", () => {
 test("defaultOf(flag that is gone) is undefined, and its row says why", () => {
   expect(at("cabpk", "concurrency", "v1.4", "cluster")).toBeUndefined();
   expect(at("cabpk", "concurrency", "v1.12.0", "cluster")).toBe(10);
-  expect(defaultRow(catalog, "cabpk", "concurrency", "v1.12.0", "cluster")?.note).toMatch(/^Deprecated and without/);
+  expect(defaultRow(catalog, "cabpk", "concurrency", "v1.12.0", "cluster")?.note).toMatch(
+    /^Deprecated and has no effect/
+  );
   expect(at("cabpk", "concurrency", "v1.13.0", "cluster")).toBeUndefined();
   expect(at("core", "concurrency", "v1.14", "nothing")).toBeUndefined();
 });
@@ -142,6 +144,6 @@ test("compareVersions() compares by number, not by letter", () => {
   expect(compareVersions("v1.13.10", "v1.13.9")).toBeGreaterThan(0);
   expect(compareVersions("v0.13", "v1.0")).toBeLessThan(0);
   expect(() => compareVersions("1.13", "v1.13")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: 1.13: is not a version such as v1.13 or v1.13.0]`
+    `[Error: 1.13: must be a version such as v1.13 or v1.13.0]`
   );
 });
