@@ -128,7 +128,7 @@ test("filesFor(control planes hosted by HyperShift or Kubermatic) has no templat
       [...files.keys()].filter((path) => /^(clusters\/(template|shared|addons)|clusterclass|scale-test)/.test(path))
     ).toEqual([]);
     const readme = files.get("README.md") ?? "";
-    const [notes = "", steps = ""] = readme.split("## Before you begin");
+    const [notes = "", steps = ""] = readme.split("## Prerequisites");
     expect(notes).toContain(objects);
     expect(steps).toContain(`\n${command}`);
     expect([files.has("cluster.sh"), steps.includes("./cluster.sh")]).toEqual([false, false]);

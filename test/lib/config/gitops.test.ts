@@ -89,7 +89,7 @@ test("everyFile(classes and regions): names that differ in script, signs or lett
   const sites = files.filter(({path}) => path.endsWith("/prometheus.yaml"));
   expect(new Set(sites.map(({text}) => parse(text).spec.externalLabels.region)).size).toBe(names.length);
   const ofClass = files.find(({path}) => path === "clusters/template-u672c-u756a.yaml");
-  expect(ofClass?.text).toMatch(/^# 本番: a cluster of 2 machines/);
+  expect(ofClass?.text).toMatch(/^# Template for a workload cluster in the 本番 profile \(2 machines\)/);
   expect(textOf(files, "README.md")).toContain("`u672c-u756a` (本番)");
   expect(Object.keys(unzipSync(zipFiles(files))).sort()).toEqual(paths.sort());
 });

@@ -8,7 +8,7 @@ test("configNotices(a Cluster API without fixes) ask for an upgrade", () => {
     configNotices(contextFor(scenario)).flatMap(({code, message}) => (code === "end-of-life" ? [message] : []));
   expect(ends({provider: "aws"})).toEqual([]);
   expect(ends({provider: "azure", capiVersion: "v1.10"})).toEqual([
-    "Cluster API v1.10 gets no fixes since 2026-04-21: plan its upgrade, at most three minors at a time."
+    "Cluster API v1.10 reached end of life on April 21, 2026 and no longer receives fixes. Plan an upgrade, moving up at most three minor versions at a time."
   ]);
   expect(ends({provider: "azure"})).toEqual([]);
 });
@@ -17,9 +17,9 @@ test("configNotices(another etcd) names the field to set where kubeadm runs etcd
   const [notice] = configNotices(contextFor({}, {etcd: "v3.7", kubernetes: "v1.36"})).filter(
     ({code}) => code === "other-etcd"
   );
-  expect(notice?.message).toMatch(/^kubeadm of Kubernetes v1\.36 installs etcd v3\.6, not v3\.7\./);
+  expect(notice?.message).toMatch(/^kubeadm v1\.36 installs etcd v3\.6, not v3\.7\./);
   expect(notice?.message).toContain("etcd.local.imageTag");
-  expect(notice?.message).toContain("on machines of its own");
+  expect(notice?.message).toContain("For external etcd");
 });
 
 test("configNotices(aws) say that CAPA keeps 10 minutes where the sync period is longer, as it ends with more", () => {
@@ -28,7 +28,9 @@ test("configNotices(aws) say that CAPA keeps 10 minutes where the sync period is
   expect(sync({provider: "aws", syncPeriodMin: 10})).toEqual([]);
   expect(sync({provider: "vsphere", syncPeriodMin: 30})).toEqual([]);
   expect(sync({provider: "aws", syncPeriodMin: 30})).toEqual([
-    expect.stringMatching(/^capa-controller-manager keeps a sync period of 10 min, not 30 min as the other managers\./)
+    expect.stringMatching(
+      /^capa-controller-manager is limited to a sync period of 10 min, while the other controllers use 30 min\./
+    )
   ]);
 });
 

@@ -314,7 +314,7 @@ test("managed control planes: nothing is generated for what the cloud runs, and 
     expect(managed?.get(`monitoring/${path}`), path).not.toMatch(metric);
   }
   const readme = managed?.get("README.md") ?? "";
-  expect(readme).toContain("whose control plane a cloud runs");
+  expect(readme).toContain("with a managed control plane");
   for (const text of [readme, managed?.get("backup/README.md")])
     expect(text).not.toMatch(/kubeadm[ /]|snapshot\.sh|etcdutl|encryption\.yaml/);
 });

@@ -47,7 +47,7 @@ test("README.md(etcd of its own) starts etcd, then the control plane, then the r
   const steps = ["etcd/certificates.sh", "etcd/install-member.sh", "<kubeadm/external-etcd.yaml", "./up.sh"];
   expectInOrder(readmeOf({etcdNodes: "own"}), steps);
   expect(readmeOf({})).not.toContain("etcd/certificates.sh");
-  expect(readmeOf({etcdNodes: "own", platform: "nkp"})).toContain("`--with external-etcd` writes what sets one up");
+  expect(readmeOf({etcdNodes: "own", platform: "nkp"})).toContain("external etcd cluster, use `--with external-etcd`");
 });
 
 test("README.md(metal3) has cert-manager before the operator of the hosts, by a branch that exists", () => {
@@ -58,13 +58,15 @@ test("README.md(metal3) has cert-manager before the operator of the hosts, by a 
 test("README.md(every provider) says what machines are made of, and how there comes to be a management cluster", () => {
   for (const provider of knownProviders.filter((one) => one !== "in-memory")) {
     const readme = readmeOf({provider});
-    expect(readme, provider).toMatch(/^- An? (image|template).* for the Kubernetes version/m);
+    expect(readme, provider).toMatch(/^- (An?|Your own) .*(image|AMI|template).* for your Kubernetes version/m);
     expect(readme, provider).toContain(provider === "metal3" ? "kubeadm init" : "./management.sh");
   }
 });
 
 test("README.md names the quotas that the plan needs", () => {
-  expect(readmeOf({provider: "aws"})).toMatch(/^- Ask AWS for [\d,]+ vCPU, \d+ Elastic IPs/m);
+  expect(readmeOf({provider: "aws"})).toMatch(
+    /^- A default provider quota is too low\. Ask AWS for a quota of [\d,]+ vCPU, \d+ Elastic IPs/m
+  );
 });
 
 test("README.md(metrics of all) asks for the room that thanos.yaml requests", () => {
@@ -79,7 +81,7 @@ test("README.md(metrics of all) asks for the room that thanos.yaml requests", ()
 });
 
 test("README.md has the cloud provider installed before the first cluster, where its nodes wait for one that nothing brings", () => {
-  const step = "Have every workload cluster get the";
+  const step = "## Install the ";
   for (const provider of providers) {
     const files = filesOf({provider, machineDeployments: 2});
     const waits = (files.get("clusters/template-cluster.yaml") ?? "").includes("cloud-provider");

@@ -45,13 +45,13 @@ test("up.sh names all that is missing at once, and changes nothing before", () =
   const {status, stderr} = fleet.run("./up.sh", {IMAGE_URL: "", KUBE_VIP_IMAGE: "", HELM: "no-helm"});
   expect([status, ...stderr.trimEnd().split("\n")]).toEqual([
     1,
-    "Set in values.sh or the environment (see variables.sh): KUBE_VIP_IMAGE IMAGE_URL",
-    "Missing: the name of this management cluster, one of: mc1 mc2",
-    "Missing: the program no-helm",
-    "Missing: a default StorageClass, for the volumes of Prometheus",
-    "Missing: cert-manager: README.md says how",
-    "Missing: a Bare Metal Operator that runs: README.md says how",
-    expect.stringMatching(/^Missing: hosts for a first cluster .* available BareMetalHosts/)
+    "Set these required variables in values.sh or the environment (see variables.sh): KUBE_VIP_IMAGE IMAGE_URL",
+    "Missing: the management cluster name, one of: mc1 mc2",
+    "Missing: the no-helm command",
+    "Missing: a default StorageClass for the Prometheus volumes",
+    "Missing: cert-manager (see README.md)",
+    "Missing: a running Bare Metal Operator (see README.md)",
+    expect.stringMatching(/^Missing: hosts for the first cluster .* available BareMetalHosts/)
   ]);
   expect(fleet.calls(/ (apply|init|patch|upgrade) /)).toEqual([]);
 });
@@ -70,10 +70,10 @@ test("up.sh names a load balancer that is missing with the rest, and asks for on
   const fleet = prepared({clusters: 300, provider: "vsphere", centraliseMetrics: true});
   fleet.give("no-load-balancer");
   fleet.giveCloud("no-image");
-  expect(fleet.run("./up.sh").stderr).toMatch(/^Missing: the image .*\nMissing: .* LoadBalancer .*\n$/);
+  expect(fleet.run("./up.sh").stderr).toMatch(/^Missing: the machine image .*\nMissing: .* LoadBalancer, .*\n$/);
   expect(fleet.calls(/headroom-probe| init /).at(-1)).toContain("delete service");
   fleet.give("addresses", '{"ip":"10.0.0.9"}');
-  expect(fleet.run("./up.sh").stderr).toMatch(/^Missing: the image .*\n$/);
+  expect(fleet.run("./up.sh").stderr).toMatch(/^Missing: the machine image .*\n$/);
   expect(fleet.calls(/create service/)).toHaveLength(1);
   expect(textOf({clusters: 8, provider: "vsphere"}, "up.sh")).not.toContain("headroom-probe");
 });
@@ -136,7 +136,7 @@ test("on Azure nobody may change more than the resource group of a cluster, and 
     "capz-system:azureserviceoperator-default"
   ]);
   fleet.give("issuer", "https://kubernetes.default.svc.cluster.local");
-  expect(fleet.run("./up.sh").stderr).toMatch(/^Missing: an issuer of service accounts that Azure can read/);
+  expect(fleet.run("./up.sh").stderr).toMatch(/^Missing: an OIDC issuer that Azure can reach/);
 });
 
 test("cluster.sh (metal3) takes the namespace that has the hosts, and refuses where none has", () => {
@@ -238,14 +238,20 @@ for (const name of ["aws", "azure", "gcp", "metal3", "nutanix", "openstack", "vs
   test(`up.sh (${name}) names an image that is not there, and has no password among its arguments`, () => {
     const fleet = prepared(name === "nkp" ? {provider: "nutanix", platform: name} : {provider: name});
     fleet.giveCloud("no-image");
-    expect(fleet.run("./up.sh")).toMatchObject({status: 1, stderr: expect.stringMatching(/^Missing: the image .*\n$/)});
+    expect(fleet.run("./up.sh")).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/^Missing: the machine image .*\n$/)
+    });
     expect(fleet.calls(/_password/)).toEqual([]);
   });
 
 test("up.sh goes on where it cannot look for the image, and says so", () => {
   const fleet = prepared({provider: "metal3"});
   fleet.giveCloud("no-answer http://images.example.com/node.qcow2");
-  expect(fleet.run("./up.sh")).toMatchObject({...done, stdout: expect.stringMatching(/^Not checked, .* the image/)});
+  expect(fleet.run("./up.sh")).toMatchObject({
+    ...done,
+    stdout: expect.stringMatching(/^Skipped the machine image check/)
+  });
 });
 
 test("up.sh names each host of an etcd of its own that is not filled in or does not answer, and has it backed up", () => {
@@ -254,8 +260,8 @@ test("up.sh names each host of an etcd of its own that is not filled in or does 
     `sed -i -E 's/etcd-([${members}])\\.example\\.com/10.0.0.1\\1/' regions/*/mc1/etcd-*`;
   fleet.giveCloud("no-answer http://10.0.0.11:2381/health");
   expect(fleet.run(`${fill("0134")} && ./up.sh`).stderr.split("\n")).toEqual([
-    expect.stringMatching(/^Missing: a healthy member of etcd at 10.0.0.11:2381/),
-    expect.stringMatching(/^Missing: a host of etcd in place of etcd-2.example.com in regions.*etcd-metrics.yaml/),
+    expect.stringMatching(/^Missing: a healthy etcd member at 10.0.0.11:2381/),
+    expect.stringMatching(/^Missing: an etcd address to replace etcd-2.example.com in regions.*etcd-metrics.yaml/),
     ""
   ]);
   expect(fleet.run(`${fill("2")} && ETCD_UNREACHABLE=1 ./up.sh`).status).toBe(0);

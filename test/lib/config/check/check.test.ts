@@ -14,19 +14,19 @@ const fixture = (name: string) => readFileSync(`test/fixtures/manifests/${name}`
 /** What is wrong in each fixture, and the sentence about it; the fixtures have the shapes of real files. */
 const fixtures: Readonly<Record<string, readonly [sentence: string, ...wrong: (readonly unknown[])[]]>> = {
   "core-components.yaml": [
-    "5 flags of 1 component checked; values of 1 flag not checked: 1 is wrong.",
+    "Checked 5 flags in 1 component: 1 error. Could not validate the value of 1 flag.",
     [45, "core", "--feature-gates", "unknown-gate"]
   ],
   "capx-components.yaml": [
-    "3 flags of 1 component checked; 1 container unknown: 1 is wrong.",
+    "Checked 3 flags in 1 component: 1 error. Skipped 1 unrecognized container.",
     [14, "capx", "--kube-api-qps", "wrong"]
   ],
   "capa-live.json": [
-    "3 flags of 1 component checked; values of 1 flag not checked: 1 is wrong.",
+    "Checked 3 flags in 1 component: 1 error. Could not validate the value of 1 flag.",
     [20, "capa", "--feature-gates", "unknown-gate"]
   ],
   "operator.yaml": [
-    "6 flags of 1 component checked; 1 container unknown: 5 are wrong.",
+    "Checked 6 flags in 1 component: 5 errors. Skipped 1 unrecognized container.",
     [12, "core", "--machine-concurrency", "bad-value"],
     [13, "core", "--label-selector", "wrong"],
     [19, "core", "--max-concurrent-reconciles", "unknown"],
@@ -34,7 +34,7 @@ const fixtures: Readonly<Record<string, readonly [sentence: string, ...wrong: (r
     [35, "core", "--no-such-flag", "unknown"]
   ],
   "kubeadm-v1beta3.yaml": [
-    "9 flags of 5 components checked; values of 1 flag not checked: 4 are wrong, 1 to look at.",
+    "Checked 9 flags in 5 components: 4 errors, 1 warning. Could not validate the value of 1 flag.",
     [5, "kubelet", "--max-pods", "bad-value"],
     [12, "kube-apiserver", "--target-ram-mb", "wrong"],
     [17, "kube-controller-manager", "--node-monitor-period", "bad-value"],
@@ -42,35 +42,35 @@ const fixtures: Readonly<Record<string, readonly [sentence: string, ...wrong: (r
     [24, "etcd", "--heartbeat-interval", "bad-value"]
   ],
   "control-plane.yaml": [
-    "7 flags of 4 components checked; values of 2 flags not checked, 1 container unknown: 4 are wrong.",
+    "Checked 7 flags in 4 components: 4 errors. Could not validate the value of 2 flags. Skipped 1 unrecognized container.",
     [11, "etcd", "--election-timeout", "out-of-range"],
     [17, "kube-apiserver", "--goaway-chance", "out-of-range"],
     [36, "kube-scheduler", "--leader-elect", "bad-value"],
     [39, "etcd", "--auto-compaction-mode", "out-of-range"]
   ],
   "rke2-config.yaml": [
-    "5 flags of 4 components checked: 2 are wrong.",
+    "Checked 5 flags in 4 components: 2 errors.",
     [6, "etcd", "--heartbeat-interval", "bad-value"],
     [10, "kube-controller-manager", "--node-monitor-grace-period", "bad-value"]
   ],
   "etcd.service": [
-    "5 flags of 1 component checked; values of 2 flags not checked: 3 are wrong.",
+    "Checked 5 flags in 1 component: 3 errors. Could not validate the value of 2 flags.",
     [4, "etcd", "--snapshot-count", "bad-value"],
     [7, "etcd", "--heartbeat-interval", "bad-value"],
     [8, "etcd", "--enable-v2", "removed"]
   ],
   "kustomization.yaml": [
-    "4 flags of 2 components checked; 1 container unknown: 3 are wrong.",
+    "Checked 4 flags in 2 components: 3 errors. Skipped 1 unrecognized container.",
     [15, "core", "--label-selector", "wrong"],
     [18, "core", "--no-such-flag", "unknown"],
     [34, "kcp", "--etcd-dial-timeout-duration", "bad-value"]
   ],
   "values.yaml": [
-    "2 flags of 2 components checked; values of 1 flag not checked, 2 containers unknown: 1 is wrong.",
+    "Checked 2 flags in 2 components: 1 error. Could not validate the value of 1 flag. Skipped 2 unrecognized containers.",
     [5, "etcd", "--heartbeat-interval", "bad-value"]
   ],
   "patch.sh": [
-    "5 flags of 2 components checked; values of 1 flag not checked, 1 container unknown: 3 are wrong.",
+    "Checked 5 flags in 2 components: 3 errors. Could not validate the value of 1 flag. Skipped 1 unrecognized container.",
     [4, "core", "--label-selector", "wrong"],
     [4, "core", "--kube-api-qps", "bad-value"],
     [6, "etcd", "--heartbeat-interval", "bad-value"]
@@ -299,7 +299,7 @@ test("checkFlags(every row of wrong-flags.csv) names its replacement at the newe
         ? checkFlags([{component, name, value: "", hasValue: false, line: 0, isGuess: false}], newest, tables)
         : check(`system:serviceaccount:${name.replace("/", ":")}`).findings;
     expect(finding, `${component} ${name}`).toMatchObject({replacement});
-    expect(finding?.message).toContain(replacement === "nothing" ? "leave it out" : replacement);
+    expect(finding?.message).toContain(replacement === "nothing" ? "Remove the flag" : replacement);
   }
 });
 

@@ -92,7 +92,10 @@ test("everyFile(every provider): what is for Git names no secret, and what does 
           /^(?:controllers|clusters|clusters\/upstream)\/credentials\.yaml$|^object-store\/secret|^backup\/encryption/
         )
       ]);
-      expect([path, text.replace(/\n# /g, " ")]).toEqual([path, expect.stringMatching(/never|do not belong/i)]);
+      expect([path, text.replace(/\n# /g, " ")]).toEqual([
+        path,
+        expect.stringMatching(/(?:never|do not) commit|commit only the unfilled/i)
+      ]);
     }
     // Argo CD takes what the kustomizations below regions/ name
     const reached = new Set<string>();

@@ -28,13 +28,13 @@ test("thanosSettings(compact) keeps the resolutions of the scenario, and says wh
       ])
     );
   expect(flags({objectRetentionDays: 90})).toMatchObject({
-    "--retention.resolution-raw": "90d: The retention of the scenario",
+    "--retention.resolution-raw": "90d: Matches the plan's object storage retention",
     "--retention.resolution-5m": expect.stringContaining("90d"),
     "--retention.resolution-1h": expect.stringContaining("90d")
   });
   expect(flags({resolutions: 1})).toHaveProperty(["--downsampling.disable"]);
   expect(flags({resolutions: 1})).not.toHaveProperty(["--retention.resolution-5m"]);
-  expect(flags({resolutions: 2})["--retention.resolution-1h"]).toContain("cannot be turned off one by one");
+  expect(flags({resolutions: 2})["--retention.resolution-1h"]).toContain("cannot be disabled separately");
 });
 
 test("thanosTree(regional) lets Thanos Query in from another cluster: an address, and certificates of one authority", () => {
