@@ -157,17 +157,17 @@ test("packHosts() ends for any numbers: with hosts, or by naming the machines th
   };
   fc.assert(
     fc.property(vms, odd, (given, cores) => {
-      expect(outcome(given, cores)).toMatch(/^(\d\S*|Infinity) hosts$|no number of hosts carries the machines of /);
+      expect(outcome(given, cores)).toMatch(/^(\d\S*|Infinity) hosts$|cannot place these VMs on any number of hosts: /);
     }),
     {numRuns: 500}
   );
-  for (const cores of [Number.NaN, 61]) expect(outcome([{id: "etcd", cores}], 60)).toMatch(/machines of etcd$/);
+  for (const cores of [Number.NaN, 61]) expect(outcome([{id: "etcd", cores}], 60)).toMatch(/number of hosts: etcd$/);
 });
 
 test("an input below its least is refused by name, also where nobody has checked the scenario", () => {
   for (const [id, least] of Object.entries(smallestInputs))
     expect(() => plan({prices: {[id]: 0}}, {...catalog, prices: onprem})).toThrow(
-      `at least ${least} for "${id}", got 0`
+      `"${id}" must be at least ${least}, got 0`
     );
 });
 

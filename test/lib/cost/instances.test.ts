@@ -96,7 +96,7 @@ test("fitLine() puts no etcd and no control plane on shared cores", () => {
   expect(chosen({critical: true}, iowa).instance).toBe("n2d-standard-4");
   expect(reasons({critical: true}, iowa)).toMatchInlineSnapshot(`
     [
-      "e2-standard-4: shares its cores",
+      "e2-standard-4: shared-core instance",
     ]
   `);
 });
@@ -116,13 +116,13 @@ test("fitLine() lets local disks hold data, unless they are temporary or their I
         "memoryGiB": 16,
         "place": "eastus2",
         "vcpu": 4,
-        "volume": "no volume with a price",
+        "volume": "no priced volume type",
       },
       "lacks": "disk",
       "rejected": [
         {
           "instance": "Standard_D4ds_v5",
-          "reason": "Standard_D4ds_v5: local disk, temporary",
+          "reason": "Standard_D4ds_v5: local disk is temporary",
         },
       ],
     }

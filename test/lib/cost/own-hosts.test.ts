@@ -36,19 +36,19 @@ test("ownHostsOf(plan) says what the hosts lack: a third one for three members o
   };
   // 12 vCPU on 2 × 8 cores that storage and hypervisor leave, but no two of three members on one host
   expect(small({hosts: 2, cores: 16, memoryGiB: 128})).toBe(
-    "The machines do not fit your 2 hosts: there is too little room to keep 3 members of etcd apart. Add 1 host: some 14,700 USD."
+    "The VMs do not fit on your 2 hosts: not enough separate hosts for 3 etcd members. Add 1 host (about $14,700)."
   );
   const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
   expect(small({hosts: 2, cores: 16, memoryGiB: 128}, {clusters: 24, layout: "regional", regions})).toContain(
-    "Add 3 hosts: some 44,100 USD" // one in each region
+    "Add 3 hosts (about $44,100)" // one in each region
   );
   expect(small({hosts: 3, cores: 16, memoryGiB: 128}, {clusters: 24, layout: "regional", regions})).toBe(
-    "The machines fit your 3 hosts in each region, 9 in all, even with one host down."
+    "The VMs fit on your 3 hosts per region (9 total), even with one host down (N+1)."
   );
-  expect(small({hosts: 3, cores: 16, memoryGiB: 128})).toBe("The machines fit your 3 hosts, even with one host down.");
-  expect(small({hosts: 3, cores: 4, memoryGiB: 128})).toBe(
-    "The machines do not fit your 3 hosts: there is too little CPU."
+  expect(small({hosts: 3, cores: 16, memoryGiB: 128})).toBe(
+    "The VMs fit on your 3 hosts, even with one host down (N+1)."
   );
+  expect(small({hosts: 3, cores: 4, memoryGiB: 128})).toBe("The VMs do not fit on your 3 hosts: not enough CPU.");
 });
 
 test("ownHostsOf(plan) counts the object storage that the hosts carry, by hand", () => {
@@ -74,7 +74,7 @@ test("the hosts one has are read as one says them, and as links have them", () =
   ])
     expect([text, read(text)]).toEqual([text, four]);
   expect(read("4 x 64 bananas")).toEqual({
-    problem: 'must be such as "4 x 64 cores, 512 GiB, 60 % used", got "64 bananas"'
+    problem: 'must use a format such as "4 x 64 cores, 512 GiB, 60% used", got "64 bananas"'
   });
 });
 
@@ -86,8 +86,10 @@ test("hosts of several sizes are typed with the one after the other, and come ba
     expect(typed(`3 x 64 cores, 1024 GiB${mark} 1 x 24 cores, 256 GiB`), mark).toEqual(ownHosts);
   expect(typed(typedText("ownHosts", {ownHosts}))).toEqual(ownHosts);
   expect(parseLink(formatLink({ownHosts}, onprem), onprem).input.ownHosts).toEqual(ownHosts);
-  expect(() => typed("4 x 2 x 32 cores")).toThrow("must say the same of each size, got no cores for size 1");
-  expect(() => typed("1 x 8 cores;".repeat(11))).toThrow("must be of at most 10 sizes");
+  expect(() => typed("4 x 2 x 32 cores")).toThrow(
+    "must specify the same properties for every host size, but size 1 is missing cores"
+  );
+  expect(() => typed("1 x 8 cores;".repeat(11))).toThrow("must have at most 10 host sizes");
 });
 
 // 60 clusters take three control-plane machines of 4 cores and 16 GiB, and 44 vCPU with 176 GiB in all.
@@ -105,7 +107,7 @@ test.each([
   // 230.4 cores are taken of 192
   ["4 x 64 cores, 512 GiB, 0 % used, 90 % of CPU", {lack: "CPU", free: {vcpu: 0, memoryGiB: 3 * 472}}],
   // 8 GiB of a small host hold no control-plane machine; a host that is added is a large one
-  ["2 x 64 cores, 512 GiB; 9 x 64 cores, 48 GiB", {fits: false, more: 1, lack: "room to keep 3 members of etcd apart"}],
+  ["2 x 64 cores, 512 GiB; 9 x 64 cores, 48 GiB", {fits: false, more: 1, lack: "separate hosts for 3 etcd members"}],
   ["2 x 64 cores, 512 GiB; 1 x 64 cores, 64 GiB", {fitsWithOneLost: true, hosts: 3}]
 ])("ownHostsOf(plan) counts each size, with the host down that is missed most, by hand: %s", (hosts, expected) => {
   expect(judged(typed(hosts))).toMatchObject(expected);
@@ -116,5 +118,7 @@ test("who buys hosts for workload clusters reads in the answer that their machin
   const fleet = {clusters: 15, machines: 90, provider: "openstack", platform: "cluster-api"} as const;
   const ownHosts = typed("3 x 96 cores, 512 GiB, 94 % used");
   const {heading, lead} = answerOf(growthOf({...fleet, ownHosts}, onprem, "2026-12-26"));
-  expect(`${heading} ${lead}`).toMatch(/hosts have no room.*new machines of workload clusters need room beside it/);
+  expect(`${heading} ${lead}`).toMatch(
+    /does not fit on your existing hosts.*New workload machines need additional host capacity/
+  );
 });

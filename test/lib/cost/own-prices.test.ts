@@ -113,7 +113,7 @@ test("parsePriceBook(text, base) names row and column of wrong cells", () => {
   expect(() => parse("id,usd", `${id},`, ",0.1", `${id},0.1`)).toThrowErrorMatchingInlineSnapshot(`
     [Error: row 2, column usd: is missing
     row 3, column id: is missing
-    row 4, column id: aws/us-east-1/m6i.xlarge/on-demand is there twice]
+    row 4, column id: aws/us-east-1/m6i.xlarge/on-demand appears twice]
   `);
   expect(() => parse("id,usd", `${id},NaN`)).toThrowErrorMatchingInlineSnapshot(
     `[Error: row 2, column usd: must be a number of at least 0, got "NaN"]`
@@ -144,7 +144,7 @@ test("parsePriceBook(text, base) reads numbers by what the whole table shows, an
   expect(usd("id;usd", `${id};2.125`, `${other};0,3`)).toBe(2125);
   expect(usd("id,usd", `${id},2.125`)).toBe(2.125); // as programs write it
   expect(() => usd("id;usd", `${id};2.125`)).toThrowErrorMatchingInlineSnapshot(
-    `[Error: row 2, column usd: must be written as 2125 or 2.1250, got "2.125"]`
+    `[Error: row 2, column usd: must be written as 2125 or 2.1250 to avoid ambiguity, got "2.125"]`
   );
   expect(() => usd("id\tusd", `${id}\t2.125`)).toThrow("row 2, column usd: must be written as 2125 or 2.1250");
 });
@@ -182,13 +182,13 @@ test("priceDoubts(book, changed, shipped) names prices that are a hundred times 
   const doubts = (row: string, changed = {}) =>
     Object.fromEntries(priceDoubts(parsePriceBook(`id,likely,low,high\n${row}`, shipped), changed, shipped));
   expect(doubts("onprem/server-usd,43.75,,")).toEqual({
-    "onprem/server-usd": "onprem/server-usd: 43.75 is 1,000 times less than Headroom's 43,750"
+    "onprem/server-usd": "onprem/server-usd: 43.75 is 1,000× lower than Headroom's 43,750"
   });
   expect(doubts("onprem/usd-per-kwh,14.6,,")).toEqual({
-    "onprem/usd-per-kwh": "onprem/usd-per-kwh: 14.6 is 100 times more than Headroom's 0.146"
+    "onprem/usd-per-kwh": "onprem/usd-per-kwh: 14.6 is 100× higher than Headroom's 0.146"
   });
   expect(doubts("onprem/server-usd,43750,40,48000")).toEqual({
-    "onprem/server-usd": "onprem/server-usd, low: 40 is 1,094 times less than Headroom's 43,750"
+    "onprem/server-usd": "onprem/server-usd, low: 40 is 1,094× lower than Headroom's 43,750"
   });
   expect(doubts("onprem/server-usd,4375,,")).toEqual({});
   expect(doubts("onprem/usd-per-kw-month,0,,")).toEqual({}); // what is had for nothing

@@ -75,8 +75,8 @@ test("plan() prices a region the same way by its name and by its price region", 
   const said = [byName, set].map(({notices}) => notices.find(({code}) => code === "price-region-nearest"));
   expect(said.map((notice) => notice && `${notice.level}: ${notice.message}`)).toMatchInlineSnapshot(`
     [
-      "warning: The book aws has no prices of ap-southeast-2: those of ap-southeast-1 (Singapore) are used.",
-      "warning: The book aws has no prices of ap-southeast-2: those of ap-southeast-1 (Singapore) are used.",
+      "warning: The aws price book has no prices for ap-southeast-2. The plan uses prices from ap-southeast-1 (Singapore) instead.",
+      "warning: The aws price book has no prices for ap-southeast-2. The plan uses prices from ap-southeast-1 (Singapore) instead.",
     ]
   `);
 });
