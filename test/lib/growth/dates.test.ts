@@ -69,10 +69,10 @@ test("checkMilestones(value) takes lists of objects, and names the entry of what
   expect(checkMilestones(two)).toEqual({milestones: two});
   expect(checkMilestones([])).toEqual({milestones: []});
   for (const [value, problem] of [
-    ["x", "must be a list of {date, clusters, machines}"],
-    [[null], 'entry 1: date must be a month such as 2027-01 or a day such as 2027-01-31, from 2000 to 2199, got ""'],
+    ["x", "must be a list of milestones with the fields date, clusters and machines"],
+    [[null], 'entry 1: date must be a date between 2000 and 2199, such as 2027-01 or 2027-01-31, got ""'],
     [[{...two[0], clusters: Number.NaN}], 'entry 1: clusters must be a whole number from 1 to 50000, got "NaN"'],
-    [[{...two[0], nodes: 5}], 'entry 1: must be date, clusters, machines and nothing more, got "nodes"']
+    [[{...two[0], nodes: 5}], 'entry 1: must contain only date, clusters and machines, got the extra value "nodes"']
   ] as const)
     expect(checkMilestones(value)).toEqual({problem});
 });

@@ -103,27 +103,26 @@ test("files, memo and terminal have the same three figures, which add up to the 
       sums(cost, "Paid at the start (USD)", "usd_each_month")
     ]).toEqual([input, first, today, today]);
 
-    const three = [money.atStart, money.eachMonth, money.total].map(Math.round);
+    const three = [money.atStart, money.eachMonth, money.tco].map(Math.round);
     const inMemo = memoCells(decided, "", priced).filter(([name]) =>
-      /^(At the|Each|In all).*\(USD\)$/.test(String(name))
+      /^(Upfront.*|Monthly.*|\d+-\w+ TCO), USD$/.test(String(name))
     );
     expect(inMemo.map(([, usd]) => usd)).toEqual(three);
-    for (const text of [growthText(ahead, priced), planText(planned, priced, ahead)]) {
-      const [figures = [], years = []] = [/^What is paid .*\n((?:.+\n)+)/m, /^When .*\n((?:.+\n)+)/m].map((table) =>
-        (table.exec(text)?.[1] ?? "")
-          .trimEnd()
-          .split("\n")
-          .map((line) =>
-            line
-              .split(/ {2,}/)
-              .slice(1)
-              .map((cell) => Number(cell.replaceAll(",", "")))
-          )
+    for (const text of [growthText(ahead, priced), planText(planned, priced, ahead, {details: true})]) {
+      const costRows = text.match(/^(?:Upfront \(CapEx\)|Monthly \(OpEx\)|\d+-\w+ TCO) {2}.*/gm) ?? [];
+      const yearRows = /^PERIOD .*\n((?:.+\n?)+)/m.exec(text)?.[1]?.trimEnd().split("\n") ?? [];
+      const [figures = [], years = []] = [costRows, yearRows].map((lines) =>
+        lines.map((line) =>
+          line
+            .split(/ {2,}/)
+            .slice(1)
+            .map((cell) => Number(cell.replace(/[$,]/g, "")))
+        )
       );
       expect(figures.map(([usd]) => usd)).toEqual(three);
       for (const [atOnce = 0, byMonth = 0, inAll] of years) expect(atOnce + byMonth).toBe(inAll);
       expect([0, 1, 2].map((column) => sum(years.slice(0, -1), (row) => row[column]))).toEqual(years.at(-1));
-      expect([years[0]?.[2], years.at(-1)?.[2]]).toEqual([three[0], three[2]]);
+      expect([years[0]?.[2], years.at(-1)?.[2]]).toEqual([three[0], Math.round(money.total)]);
     }
   }
 });

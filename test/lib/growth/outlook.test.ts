@@ -57,13 +57,13 @@ test("actionsOf(ahead) has the day to have management clusters, and hosts with t
   const ownHosts = {hosts: 3, cores: 32, memoryGiB: 256, usedPercent: 50};
   const growing = actionsOf(growthOf({clusters: 8, provider: "vsphere", ownHosts}, onprem, TODAY), onprem);
   // the cheapest server as large in data/prices/onprem.csv
-  expect(growing.map(({what}) => what)).toContain("Order 1 more host, for some 14,700 USD");
+  expect(growing.map(({what}) => what)).toContain("Order 1 more host for about $14,700");
 });
 
 test("actionsOf(ahead) has the day on which pods move from the control plane to workers, by hand", () => {
   const moved = (clusters: number) =>
     aheadFor({clusters, to: 80, by: "2028-12-01", provider: "vsphere"})?.actions.filter(({what}) =>
-      what.startsWith("Move")
+      what.startsWith("Add platform workers and move pods")
     );
   // 8 clusters and 72 more in 23 months are 58 after 16 and 61 after 17; up to 59 fit three nodes
   expect(moved(8)).toMatchObject([{neededBy: "2028-06-01", late: false}]);
@@ -92,8 +92,8 @@ test("management clusters that the fleet outgrows before their servers come are 
     number
   ];
   expect(onDelivery).toBeGreaterThan(now);
-  expect(answerOf(ahead).heading).toContain(`Build ${onDelivery} management clusters on them`);
+  expect(answerOf(ahead).heading).toContain(`Build ${onDelivery} management clusters on these servers`);
   expect(actionsOf(ahead, ahead.catalog).find(({kind}) => kind === "management-clusters")?.what).toContain(
-    `Set up ${onDelivery} management clusters on the new servers: ${now} for today's fleet`
+    `Build ${onDelivery} management clusters on the new servers: ${now} for today's fleet`
   );
 });

@@ -62,7 +62,7 @@ test("terms that run out with the months cost what is paid for them, to the cent
   const paid = inCents(payments.map(({total}) => total));
   expect(inCents([months.at(-1)?.spent?.plan ?? Number.NaN])).toBe(paid);
   expect(inCents(months.slice(0, -1).map(({cost}) => cost?.plan ?? Number.NaN))).toBe(paid);
-  expect(prepaidSentence(ahead, onprem)).toContain(` cost ${formatUsd(paid / 100)}.`);
+  expect(prepaidSentence(ahead, onprem)).toContain(`amortized cost through January 2030 is ${formatUsd(paid / 100)}.`);
   // in each region three control planes and two workers of Standard_D4s_v5, for 0.090846, 0.075837 and 0.097956 USD an hour:
   // 34,773.57 for 36 months of 730 hours, which is 0.09 more than 36 times 965.93
   expect(payments[0]?.total).toBe(34_773.57);
@@ -246,7 +246,7 @@ test("the first order of servers is the bill's, with what is needed before anoth
   expect(ahead.purchases.map(({late}) => late)).not.toContain(true);
   const orders = actionsOf(ahead, onprem).filter(({kind, date}) => kind === "order" && date === DECEMBER);
   expect(orders.map(({what}) => what)).toEqual([`Order ${servers} servers and hard drives for ${drives} servers`]);
-  expect(orders[0]?.why).toContain("their growth until January 2028; they come by 21 March 2027");
+  expect(orders[0]?.why).toContain("growth to January 2028. Estimated delivery: March 21, 2027");
 });
 
 test("hosts like one's own are ordered for today first, and for a later need later, by hand", () => {
@@ -254,7 +254,7 @@ test("hosts like one's own are ordered for today first, and for a later need lat
   const ahead = growthOf({...inThreeRegions, metricsFilter: "all", ownHosts}, onprem, DECEMBER);
   const [now, next] = actionsOf(ahead, onprem).filter(({what}) => what.includes("more host"));
   // 3,584 GiB in the first region and 2,128 in each other fit 8 and 5 hosts; with one to lose that is 9 + 6 + 6, and 12 are there
-  expect(now?.what).toBe("Order 9 more hosts, for some 299,700 USD"); // 33,300 for the smallest with 512 GiB
+  expect(now?.what).toBe("Order 9 more hosts for about $299,700"); // 33,300 for the smallest with 512 GiB
   expect(ahead.money?.atStart).toBe(9 * 33_300);
   expect(next && next.date > DECEMBER).toBe(true);
 });
@@ -331,7 +331,7 @@ test("a purchase in a cloud is the machines to order and those that they replace
   const [larger, more, many] = ahead.purchases;
   // a year of m6a.xlarge is 0.106735 USD an hour in us-east-1 and 0.118965 in eu-west-1, one of r6i.xlarge 0.155594 and 0.174117
   const year = {m6a: 8_760 * (0.106735 + 0.118965), r6i: 8_760 * (0.155594 + 0.174117)};
-  expect(larger && purchaseWords(larger, catalog)).toBe("4 × m6a.2xlarge in place of 4 × r6i.xlarge");
+  expect(larger && purchaseWords(larger, catalog)).toBe("4 × m6a.2xlarge to replace 4 × r6i.xlarge");
   const ordered = larger?.machines.map(({region, item, before, after}) => [region, item, before.nodes, after.nodes]);
   expect(ordered).toEqual([
     ["us-east-1", "m6a.2xlarge", 0, 2],
@@ -342,14 +342,14 @@ test("a purchase in a cloud is the machines to order and those that they replace
   expect(larger && newTerms(larger, catalog)).toBe(""); // one for each machine
   expect(Math.abs((larger?.upfront ?? 0) / (4 * year.m6a) - 1)).toBeLessThan(0.001); // the larger size costs a little less for each vCPU
   // the terms of the four r6i.xlarge last: 16 of 24 vCPU are there
-  expect(more && purchaseWords(more, catalog)).toBe("6 × r6i.xlarge in place of 6 × m6a.xlarge");
-  expect(more && newTerms(more, catalog)).toBe("terms for 8 vCPU of r6i");
+  expect(more && purchaseWords(more, catalog)).toBe("6 × r6i.xlarge to replace 6 × m6a.xlarge");
+  expect(more && newTerms(more, catalog)).toBe("commitments for 8 vCPU of r6i");
   expect(more?.upfront).toBeCloseTo(year.r6i, 0);
   // terms of m6a.2xlarge are for m6a.xlarge as well: 32 of 80 vCPU are there, those of the start have run out
-  expect(many && purchaseWords(many, catalog)).toBe("20 × m6a.xlarge in place of 6 × r6i.xlarge and 4 × m6a.2xlarge");
-  expect(many && newTerms(many, catalog)).toBe("terms for 48 vCPU of m6a");
+  expect(many && purchaseWords(many, catalog)).toBe("20 × m6a.xlarge to replace 6 × r6i.xlarge and 4 × m6a.2xlarge");
+  expect(many && newTerms(many, catalog)).toBe("commitments for 48 vCPU of m6a");
   expect(many?.upfront).toBeCloseTo(6 * year.m6a, 0);
-  expect(growthText(ahead, aws)).toContain("6 × r6i.xlarge in place of 6 × m6a.xlarge");
+  expect(growthText(ahead, aws)).toContain("6 × r6i.xlarge to replace 6 × m6a.xlarge");
   const rows = csvParse(purchasesCsv(ahead, aws, "").slice(1)).filter(({purchase}) => purchase === "2");
   expect(
     rows.map(({kind, region, item, nodes_added, terms_vcpu}) => [kind, region, item, nodes_added, terms_vcpu])

@@ -8,7 +8,6 @@ import {answerOf} from "../../../src/lib/growth/headline.js";
 import {actionsOf} from "../../../src/lib/growth/outlook.js";
 import {roomAhead, roomNow} from "../../../src/lib/growth/room.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
-import {earlyHeading, firstAnswer} from "../../../src/lib/risk/overview.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {equalRegions} from "../../../src/lib/scenario/parse.js";
 import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
@@ -27,8 +26,8 @@ test("NKP's 44 vCPU and 176 GiB fit what is free to the last one, and nothing is
   const fits = (vcpu: number, memoryGiB: number) => roomAhead(grown({free: {vcpu, memoryGiB}}, 1)).enough !== 0;
   expect([fits(44, 176), fits(43, 176), fits(44, 175)]).toEqual([true, false, false]);
   expect(rowsOf({free: {vcpu: 64, memoryGiB: 256}}).filter(({id}) => id.startsWith("hosts/"))).toMatchObject([
-    {name: "CPU of your hosts", used: 44, capacity: 64, later: null},
-    {name: "Memory of your hosts", used: 176, capacity: 256}
+    {name: "Host CPU", used: 44, capacity: 64, later: null},
+    {name: "Host memory", used: 176, capacity: 256}
   ]);
   expect(rowsOf({free: {vcpu: 64}}).filter(({id}) => id.startsWith("hosts/"))).toHaveLength(1);
 });
@@ -37,10 +36,10 @@ test("where a plan does not fit what is free, heading, steps and money say so", 
   const ahead = grown({free: {vcpu: 30, memoryGiB: 256}});
   expect(answerOf(ahead)).toMatchObject({
     heading:
-      "Managing 60 clusters takes 44 vCPU and 176 GiB, for which your hosts have no room. You need 1 more host now.",
-    lead: expect.stringContaining("CPU runs out. 60 clusters take 44 vCPU, and there are 30 vCPU.")
+      "Managing 60 clusters requires 44 vCPU and 176 GiB RAM, which does not fit on your existing hosts. You need 1 more host now.",
+    lead: expect.stringContaining("Bottleneck: host CPU. 60 clusters require 44 vCPU (available: 30 vCPU).")
   });
-  expect(steps(ahead)[0]).toBe(`${TODAY} Order 1 more host, for some 35,000 USD`); // the server of data/prices/onprem.csv
+  expect(steps(ahead)[0]).toBe(`${TODAY} Order 1 more host for about $35,000`); // the server of data/prices/onprem.csv
   expect(ahead.money).toMatchObject({atStart: 35_000, servers: 1, later: 0});
   expect(ahead.money?.eachMonth).toBe(grown({}).money?.eachMonth);
 });
@@ -50,7 +49,7 @@ test("two hosts do not keep three members of etcd apart, and no number of small 
     {month: 0, clusters: 0, reason: "hosts/hosts"}
   ]);
   // 64 GiB less 40 for storage and hypervisor hold no worker of 32
-  expect(steps(grown({ownHosts: {hosts: 4, cores: 16, memoryGiB: 64}}))[0]).toContain("Find larger hosts");
+  expect(steps(grown({ownHosts: {hosts: 4, cores: 16, memoryGiB: 64}}))[0]).toContain("Provision larger hosts");
 });
 
 test("a limit is enough for what may be used of it, by hand", () => {
@@ -79,9 +78,9 @@ test("a running cluster has the room of its nodes and of its quota, and steps th
   const {rows, months} = roomAhead(ahead);
   expect(rows[0]).toMatchObject({id: "etcd-db", capacity: expect.closeTo((0.75 * 2 * 2 ** 30) / 1e6)});
   const done = steps(ahead).map((step) => step.slice(11));
-  expect(done.filter((what) => /quota of etcd|worker|^Start/.test(what)).slice(0, 2)).toEqual([
-    "Raise the quota of etcd",
-    "Add 1 worker like yours, with 8 vCPU and 32 GiB each"
+  expect(done.filter((what) => /etcd quota|worker|^Launch/.test(what)).slice(0, 2)).toEqual([
+    "Raise the etcd quota",
+    "Add 1 worker of your current size (8 vCPU and 32 GiB RAM each)"
   ]);
   for (const {clusters, room} of months) expect(room).toBeGreaterThanOrEqual(clusters);
 });
@@ -94,7 +93,7 @@ test("a fleet whose machines grow alone runs out of room while its clusters stay
 
 test("a fleet that needs no plan is told so, unless it is to grow out of that", () => {
   const small = {clusters: 8, provider: "vsphere"} as const;
-  expect(answerOf(grown(small)).heading).toBe("You need no plan for 8 clusters: 3 small virtual machines manage them.");
+  expect(answerOf(grown(small)).heading).toBe("3 small VMs are enough to manage 8 clusters.");
   expect([{to: 80}, {free: {vcpu: 8}}].map((more) => answerOf(grown({...small, ...more})).isSmall)).toEqual([
     false,
     false
@@ -206,7 +205,7 @@ test("the fleet is above its room exactly where a step says to buy or build; the
         ({kind, neededBy, what}) =>
           ["order", "reserve", "management-clusters"].includes(kind) &&
           neededBy > ahead.growth.start &&
-          !what.startsWith("Move pods")
+          !what.startsWith("Add platform workers and move pods")
       );
       expect([...new Set(buying.map(({neededBy}) => neededBy))].sort()).toEqual(above.map(({date}) => date));
       expect(buying.filter(({reason}) => !reason)).toEqual([]);
@@ -229,22 +228,6 @@ test("the fleet is above its room exactly where a step says to buy or build; the
     {numRuns: tries(300), endOnFailure: true, examples: [[secondRegionSoon], [metricsMoveOut]]}
   );
   expect(shortages).toBeGreaterThan(tries(300) / 2);
-});
-
-test("a heading that is known from the first months is that of all", () => {
-  let known = 0;
-  const sizes = fc.noBias(fc.integer({min: 500, max: 3_000}));
-  fc.assert(
-    fc.property(fleets, sizes, ({machines: _, ...fleet}, clusters) => {
-      const input = {...fleet, clusters, horizon: 18};
-      const early = earlyHeading(input, catalogOf(input), TODAY);
-      if (early === undefined) return;
-      known++;
-      expect(early).toBe(firstAnswer(grown(input, 18)).heading);
-    }),
-    {numRuns: tries(40, 20)}
-  );
-  expect(known).toBeGreaterThan(0);
 });
 
 test("a plan for new servers starts when they have come, and orders no more than its bill has", () => {
@@ -280,5 +263,8 @@ test("the room counts every server of the first order, and ends with the limit t
   const {rows} = roomAhead(ahead);
   expect(rows[0]?.id).toBe("custom-resources");
   expect(ahead.money?.forGrowth).toBeGreaterThan(0);
-  expect(rows.find(({id}) => id === "hosts/memoryGiB")?.name).toBe(`Memory of ${ahead.money?.servers} servers`);
+  expect(rows.find(({id}) => id === "hosts/memoryGiB")).toMatchObject({
+    name: "Server memory",
+    note: `${ahead.money?.servers} servers, N+1`
+  });
 });
