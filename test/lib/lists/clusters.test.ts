@@ -27,13 +27,13 @@ test("readClusters(text) leaves out totals by their whole name, or as sums witho
   for (const total of ["TOTAL", "Total:", "Gesamtergebnis", "Total general", "Összesen", "Итого", "合計", "Σ"])
     expect(read(`${two}${total},300,3,27`)).toEqual({
       names: ["managed", "own"],
-      notes: [`row 4, "${total}": left out as a total`]
+      notes: [`skipped row 4 ("${total}") because it is a total`]
     });
   expect(read(`${two}Subtotal,300,3,27\nlarge,5,3,7\nTotal,305,6,34`)).toEqual({
     names: ["managed", "own", "large"],
-    notes: ['row 4, "Subtotal": left out as a total', 'row 6, "Total": left out as a total']
+    notes: ['skipped row 4 ("Subtotal") because it is a total', 'skipped row 6 ("Total") because it is a total']
   });
-  expect(read(`${two},300,3,27`)).toEqual({names: ["managed", "own"], notes: ["row 4: left out as a total"]});
+  expect(read(`${two},300,3,27`)).toEqual({names: ["managed", "own"], notes: ["skipped row 4 because it is a total"]});
 });
 
 test("readClusters(text) keeps every class, whatever its numbers add up to or its name begins with", () => {
@@ -54,7 +54,7 @@ test("readClusters(text) keeps every class, whatever its numbers add up to or it
     const last = /(.*?),/.exec(rows.split("\n")[2] ?? "")?.[1];
     const {names, notes} = read(rows);
     expect(names).toHaveLength(3);
-    expect(notes).toEqual([`row 4, "${last}": counted, though it is the sum of those above`]);
+    expect(notes).toEqual([`included row 4 ("${last}"), although it equals the sum of the rows above it`]);
   }
   expect(read('"edge\nsmall",100,3,17').names, "a line break within a cell").toEqual(["edge small"]);
 });
@@ -64,8 +64,8 @@ test("readClusters(text) joins the nearest sizes of a long list, and leaves a lo
   const {value, notes} = readClusters(`name,CP,workers\n${workers.map((n) => `c${n},3,${n}`).join("\n")}`, operations);
   expect(value.slice(-4)).toEqual(parseClasses("c64:1:3:64,like c100:2:3:101,c200:1:3:200,c900:1:3:900"));
   expect(notes).toEqual([
-    "11 rows are grouped into 10 classes, with the same 11 clusters and 1,462 machines",
-    '"c100" and "c102" count by the mean of their 100 to 102 workers'
+    "grouped 11 rows into 10 cluster profiles with the same totals: 11 clusters and 1,462 machines",
+    'used the average size for "c100" and "c102", which have 100 to 102 workers'
   ]);
 });
 

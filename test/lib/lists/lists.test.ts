@@ -19,27 +19,37 @@ async function opened(flag: string, given: string) {
 
 test.each([
   ["classes.csv", 1_240, 1_200 * 3 + 40 * 33, /^$/],
-  ["classes-last-is-sum.csv", 200, 900, /"prod": counted/],
+  ["classes-last-is-sum.csv", 200, 900, /included row 4 \("prod"\)/],
   ["classes-named-like-totals.csv", 105, 40 * 8 + 30 * 7 + 25 * 12 + 10 * 7, /^$/],
   ["classes-chart-sheet.xlsx", 1_240, 1_200 * 3 + 40 * 33, /^$/],
-  ["classes-hidden-row.xlsx", 1_740, 1_200 * 3 + 540 * 33, /row 3 is hidden and was read/],
+  ["classes-hidden-row.xlsx", 1_740, 1_200 * 3 + 540 * 33, /included hidden row 3/],
   ["tanzu.txt", 4, 15 + 4 + 27 + 4, /^$/],
   ["tanzu.csv", 4, 15 + 4 + 27 + 4, /^$/],
   [
     "inventory.csv",
     14,
     14 * 3 + (14 * (4 + 17)) / 2,
-    /14 rows are grouped.*"cluster-14" count by the mean of their 16 to 17 workers/s
+    /grouped 14 rows.*average size for "cluster-13" and "cluster-14", which have 16 to 17 workers/s
   ],
-  ["kubectl.txt", 4, 15 + 27 + 6 + 1, /"new": left out, without any machine.*"prod": counted each time/s],
-  ["rancher.txt", 2, 15 + 1, /"local": left out, as ID is local.*3 nodes of each cluster/s],
+  [
+    "kubectl.txt",
+    4,
+    15 + 27 + 6 + 1,
+    /skipped clusters that have no machines: "new".*counted every row with a duplicate name: "prod"/s
+  ],
+  ["rancher.txt", 2, 15 + 1, /skipped "local" because the "ID" column is local.*3 nodes per cluster/s],
   [
     "\u001b[1mNAME\u001b[0m  CONTROLPLANE  WORKERS  ROLES\n  a  1/1  0/2  <none>\n  hub  3/3  1/1  management\n",
     1,
     3,
-    /"hub": left out/
+    /skipped "hub"/
   ],
-  ['Cluster Name;Owner;Masters;Node count\n"eu: shop, new";Ann;2;1.200\n', 1, 1_200, /one is counted as a worker/]
+  [
+    'Cluster Name;Owner;Masters;Node count\n"eu: shop, new";Ann;2;1.200\n',
+    1,
+    1_200,
+    /counted one control plane machine as a worker/
+  ]
 ])("headroom plan --classes reads %j as %i clusters with %i machines", async (given, clusters, machines, note) => {
   expect(await opened("classes", given)).toMatchObject({
     scenario: {clusters, machines},
@@ -51,13 +61,17 @@ const large = {hosts: 3, cores: 64, memoryGiB: 1_024, usedPercent: (71 + 68 + 74
 const small = {hosts2: 1, cores2: 24, memoryGiB2: 256, usedPercent2: 80, cpuPercent2: 60};
 
 test.each([
-  ["rvtools-vhost.csv", {...large, ...small}, /Compute-A and Compute-B count as one pool/],
+  ["rvtools-vhost.csv", {...large, ...small}, /Compute-A and Compute-B are treated as one pool/],
   [
     "Host,# Cores,# Memory,CPU usage %,Memory usage %,in Maintenance Mode\na,12,196595,90,62,False\nb,12,196608,0,2,True\n",
     {hosts: 1, cores: 12, memoryGiB: 192, usedPercent: 62, cpuPercent: 90},
-    /"b": left out, as in Maintenance Mode is True/
+    /skipped "b" because the "in Maintenance Mode" column is True/
   ],
-  ["Model,Qty,Cores,RAM,Disk TB\nA,4,32,512 GB,7.68\n", {hosts: 4, cores: 32, memoryGiB: 512, diskTB: 7.68}, /as empty/]
+  [
+    "Model,Qty,Cores,RAM,Disk TB\nA,4,32,512 GB,7.68\n",
+    {hosts: 4, cores: 32, memoryGiB: 512, diskTB: 7.68},
+    /all memory counts as available/
+  ]
 ])("headroom plan --own-hosts reads %j by its sizes", async (given, ownHosts, note) => {
   const {scenario, said} = await opened("own-hosts", given);
   expect([scenario.ownHosts, said]).toEqual([ownHosts, expect.stringMatching(note)]);
@@ -73,24 +87,20 @@ test("headroom plan --milestones reads the table of a workbook that has a chart 
 const sizes = Array.from({length: 11}, (_, at) => `h,${8 + at},64\n`).join("");
 
 test.each([
-  ["classes", "NAMESPACE   NAME   PHASE   AGE\nshop   prod   Provisioned   4d\n", "Where a list has no machines"],
+  ["classes", "NAMESPACE   NAME   PHASE   AGE\nshop   prod   Provisioned   4d\n", "If your list has no machine counts"],
   ["classes", "name,masters,workers\na,3,4\nb,3,\n", "row 3, column workers: must be a whole number from 0"],
   ["classes", "name,masters,nodes\na,3,2\n", "row 2, column nodes: must be a whole number of at least 3, got 2"],
-  ["classes", "name,clusters,nodes\na,30000,1\nb,30000,1\n", "must have at most 50000 clusters together, got 60000"],
+  ["classes", "name,clusters,nodes\na,30000,1\nb,30000,1\n", "must have at most 50000 clusters in total, got 60000"],
   ["classes", "\n", "list.txt: is empty"],
-  ["classes", "name,nodes\n", "must have at least one row"],
+  ["classes", "name,nodes\n", "must have at least one usable row"],
   ["own-hosts", "host,cores,memory\na,64,524288\n", "row 2, column memory: must be a number from 1 to 30000"],
-  ["own-hosts", `host,cores,memory\n${sizes}`, "must have hosts of at most 10 sizes, got 11"],
-  [
-    "own-hosts",
-    "tanzu.csv",
-    'must name the columns name, cores and memory GiB, or those of vHost in RVTools, got "name'
-  ],
+  ["own-hosts", `host,cores,memory\n${sizes}`, "must have at most 10 host sizes, got 11"],
+  ["own-hosts", "tanzu.csv", 'the columns "name", "cores" and "memory GiB" (or the RVTools vHost columns), got "name'],
   // 41,729.25 USD for three servers, each with 512 + 4 × 64 GB and two drives
   [
     "book",
     "quote.csv",
-    "--prices onprem/server-usd:13909.75,onprem/cores:64,onprem/memory-gib:768,onprem/disk-tb:7.68;"
+    "--prices onprem/server-usd:13909.75,onprem/cores:64,onprem/memory-gib:768,onprem/disk-tb:7.68. "
   ]
 ])("headroom plan --%s names the cause for %j", async (flag, given, cause) => {
   await expect(opened(flag, given)).rejects.toThrow(cause);
