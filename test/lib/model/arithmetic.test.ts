@@ -34,15 +34,15 @@ test("workOut(formula, terms) rounds as the text says, and forgives a billionth"
   expect(worth("ceil(0)")).toBe(0);
   expect(worth("next odd(4) + next odd(5) + up to odd(3.2)")).toBe(15);
   expect(worth("t0 × 1.5, to the cent", 0.333)).toBe(0.5);
-  expect(worth("t0 / t0, or 0 where there is none", 0)).toBe(0);
+  expect(worth("t0 / t0, or 0 if the total is 0", 0)).toBe(0);
   expect(worth("t0 + 1, one node lost", 2)).toBe(3);
 });
 
 test("readFormula(text, terms) refuses what is no formula", () => {
   for (const text of ["", "2 ×", "up(3)", "3 hosts", "a + b", "(1 + 2", "3 & 4", "max 3", "1 2"])
-    expect(() => readFormula(text, 0), text).toThrow("is no formula");
+    expect(() => readFormula(text, 0), text).toThrow("is not a valid formula");
   expect(() => readFormula("2 × hosts", 0)).toThrowErrorMatchingInlineSnapshot(
-    `[Error: "2 × hosts" is no formula: "hosts"]`
+    `[Error: "2 × hosts" is not a valid formula: unexpected "hosts"]`
   );
 });
 
