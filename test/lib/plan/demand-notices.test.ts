@@ -12,9 +12,9 @@ const at = (input: ScenarioInput) => completeScenario(input, catalog);
 test("remedyFor(limit) names management clusters where more of them help, a longer sync period after restarts, or nothing", () => {
   const wave = {id: "client-wave", of: "core", needs: 3};
   expect(remedyFor(wave, at({}), catalog)).toBe(
-    "Lengthen --sync-period of the core controller, or take 3 management clusters."
+    "Increase --sync-period for the core controller, or use 3 management clusters."
   );
-  expect(remedyFor({id: "etcd-db", of: "", needs: 2}, at({}), catalog)).toBe("Take 2 management clusters.");
+  expect(remedyFor({id: "etcd-db", of: "", needs: 2}, at({}), catalog)).toBe("Use 2 management clusters.");
   expect(remedyFor({id: "nodes-per-workload-cluster", of: "", needs: null}, at({}), catalog)).toBeUndefined();
   expect(remedyFor({id: "objects-per-type", of: "Machine", needs: 2}, at({clusters: 1}), catalog)).toBeUndefined(); // one each
 });
@@ -26,13 +26,16 @@ test("a limit that the flags of the plan lift is fine, with what happens without
   expect(wave).toMatchObject({status: "ok", withoutFlags: {status: "over"}});
   expect(limitVerdict(limits, catalog)).toMatchObject({
     status: "ok",
-    message: "Far from any limit: 6,000 machines of one Prism Central; blogs name 12,500, so ask Nutanix."
+    message:
+      "Well within all limits. Closest limit: 6,000 VMs per Prism Central; the unofficial limit is 12,500 (confirm with Nutanix)."
   });
   expect(notices.filter(({code}) => code === "flags-needed").map(({message}) => message)).toEqual([
-    "Set the flags of this plan: without them a restart of the core controller takes 18 minutes; it should take less than 10."
+    "Apply this plan's flags to stay within limits. Without them, a limit is exceeded: the core controller takes 18 minutes to catch up after a restart; the limit is 10 minutes."
   ]);
   const close = plan({clusters: 900, machines: 15_900, provider: "aws", platform: "cluster-api"}, catalog).notices;
-  expect(close.find(({code}) => code === "flags-needed")?.message).toMatch(/takes 10\.\d minutes; .* less than 10\.$/);
+  expect(close.find(({code}) => code === "flags-needed")?.message).toMatch(
+    /takes 10\.\d minutes .*; the limit is 10 minutes\.$/
+  );
   const fixed = plan({clusters: 400, capiVersion: "v1.4"}, catalog).limits; // no flag raises its limit
   expect(fixed.find(({id}) => id === "client-wave")?.status).toBe("over");
 });
@@ -52,7 +55,7 @@ test("plan() names the limit that raised the number of management clusters, not 
   expect(limits[0]).toMatchObject({id: "client-wave", status: "over"});
   const said = notices.find(({code}) => code === "raised-by-limit")?.message;
   expect(said).toBe(
-    `There are ${management.clusters} management clusters since fewer would use too much of a limit: machines of one Prism Central. They all have the same standard size.`
+    `The fleet requires ${management.clusters} management clusters. Limiting factor: VMs per Prism Central. All management clusters use the same standard size.`
   );
 });
 
@@ -64,8 +67,8 @@ test("plan() names a management cluster that only the end of the measurements as
   const [two, one] = [plan(fleet, aws), plan({...fleet, managementClusters: 1}, aws)];
   const usd = Math.round((two.cost?.month.plan ?? 0) - (one.cost?.month.plan ?? 0));
   const why =
-    "Of the 2 management clusters, 1 is there only because nobody has measured more than 20,000 Machine objects in one.";
-  expect(said(two)).toEqual([`${why} That costs ${usd.toLocaleString("en")} USD a month.`]);
+    "Benchmark coverage adds 1 management cluster to the plan. No benchmark has tested more than 20,000 Machine objects per management cluster, so the plan uses 2 management clusters to stay within that range.";
+  expect(said(two)).toEqual([`${why} The extra amortized cost is $${usd.toLocaleString("en")}/month.`]);
   expect(said(plan(fleet, catalog))).toEqual([why]);
   expect(said(one)).toEqual([]);
   expect(said(plan({...fleet, policyCap: 200}, aws))).toEqual([]); // one's own cap asks for two as well

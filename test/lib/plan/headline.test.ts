@@ -19,7 +19,7 @@ const regions = [
 const kept: ScenarioInput = {clusters: 300, machines: 6_000, regions, residency: ["swiss"], basis: "demand"};
 const single: ScenarioInput = {...kept, layout: "single"};
 const why =
-  "cannot be built as specified: the clusters of swiss must be managed from inside their region, not from us-east. It takes a management cluster in each region.";
+  "cannot be built as specified: the clusters in swiss must be managed from their own region, not from us-east. Choose a layout with a management cluster in each region.";
 
 test("an automatic layout has a management cluster in each region where another than the first keeps its clusters", () => {
   for (const basis of ["demand", "guide", "larger"] as const) {
@@ -45,7 +45,7 @@ test("every answer that tells a plan says first that it cannot be built", () => 
       priced
     )
   ];
-  for (const said of answers) expect(said.startsWith(`This ${why} `), said).toBe(true);
+  for (const said of answers) expect(said.startsWith(`This plan ${why} `), said).toBe(true);
 });
 
 test("what cannot be built is what the layouts page rules out", () => {
@@ -63,18 +63,16 @@ test("what cannot be built is neither the cheapest of a comparison nor recommend
   });
   const [a, b] = [optionOf("a", single), optionOf("b", {...kept, layout: "regional"})];
   expect(a.plan.cost?.month.plan).toBeLessThan(b.plan.cost?.month.plan ?? 0);
-  expect(answer([a, b], priced)).toMatch(
-    /^B has \d+ nodes and costs [\d,]+ USD a month\. A cannot be built as specified: /
-  );
+  expect(answer([a, b], priced)).toMatch(/^B has \d+ VMs and costs \$[\d,]+\/month\. A cannot be built as specified: /);
   const {options, fleet} = memo([a, b], priced, new Date("2026-12-21"));
   expect(recommendation(options.toReversed(), fleet, priced)).toMatch(
-    /^We recommend B: 3 management clusters in 3 regions/
+    /^Option B is selected: 3 management clusters in 3 regions/
   );
   expect(recommendation(options, fleet, priced)).toMatch(
-    /^A cannot be built as specified: .* B can be built: 3 management clusters in 3 regions, for [\d,]+ USD a month\./
+    /^A cannot be built as specified: .* Option B can be built: 3 management clusters in 3 regions, 3-year TCO \$[\d,]+\./
   );
   const multi = optionOf("b", {...kept, layout: "multi", managementClusters: 2});
-  expect(answer([a, multi], priced)).toMatch(/^None of these can be built as specified\. A cannot /);
+  expect(answer([a, multi], priced)).toMatch(/^None of these plans can be built as specified\. A cannot /);
   const neither = memo([a, multi], priced, new Date("2026-12-21"));
   expect(recommendation(neither.options, fleet, priced)).toMatch(/^A cannot .* No other option can be built\./);
 });

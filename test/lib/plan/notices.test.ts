@@ -9,14 +9,14 @@ const inRegions = (...names: string[]) => names.map((name) => ({name, share: 1 /
 
 test("dimension-conflict names both tiers", () => {
   expect(message({clusters: 15, machines: 3_000}, "dimension-conflict")).toMatchInlineSnapshot(
-    `"15 clusters are tier small, 3,000 machines are tier large; the larger one counts."`
+    `"The cluster and machine counts fall in different scale tiers. 15 clusters are in the Small tier, and 3,000 machines are in the Large tier. The plan uses the larger tier."`
   );
   expect(message({clusters: 300}, "dimension-conflict")).toBeUndefined();
 });
 
 test("boundary is given on the border, where one more changes the tier, and not one beside it", () => {
   expect(message({clusters: 100, machines: 2_000}, "boundary")).toMatchInlineSnapshot(
-    `"100 clusters with 2,000 machines are at the upper end of tier medium: one more changes the tier."`
+    `"The fleet is at the top of the Medium scale tier. It has 100 clusters and 2,000 machines, and any growth moves it to the next tier."`
   );
   expect(message({clusters: 1, machines: 499}, "boundary")).toBeDefined();
   expect(message({clusters: 101, machines: 2_020}, "boundary")).toBeUndefined();
@@ -25,7 +25,7 @@ test("boundary is given on the border, where one more changes the tier, and not 
 
 test("edition-limit counts the fleet for Starter and Pro, a management cluster for Ultimate, whose end is open", () => {
   expect(message({clusters: 25, managementClusters: 5, edition: "starter"}, "edition-limit")).toMatch(
-    /this fleet has 25/
+    /the fleet has 25/
   );
   expect(message({clusters: 300, managementClusters: 3, edition: "ultimate"}, "edition-limit")).toBeUndefined();
   const [ultimate] = notices({clusters: 303, managementClusters: 3, edition: "ultimate"});
@@ -49,11 +49,11 @@ test("notices name a field of the scenario, the warnings first", () => {
 test("extrapolated counts only constants that a plan rests on: those of Ironic with Metal3", () => {
   const counted = (input: ScenarioInput) => {
     const said = notices({clusters: 100, machines: 2_000, basis: "demand", ...input}).map(({message}) => message);
-    return said.filter((message) => message.includes("measurements end at"));
+    return said.filter((message) => message.includes("Benchmarks stop at"));
   };
   const [metal3, aws] = [counted({provider: "metal3"}), counted({provider: "aws"})];
   expect(aws).toEqual([]);
-  expect(metal3).toEqual([expect.stringContaining("2,000 machines, and measurements end at 40")]); // hosts of Ironic
+  expect(metal3).toEqual([expect.stringContaining("2,000 machines per management cluster. Benchmarks stop at 40")]); // hosts of Ironic
 });
 
 test("nothing is extrapolated up to the largest fleet that ran under all managers, and one machine more is", () => {

@@ -43,7 +43,9 @@ function takesNamedStep(before: Plan, after: Plan, catalog: Catalog): boolean {
   if (sizes?.[0] !== sizes?.[1]) return before.notices.some(({code}) => code === "platform-next-size");
   if (before.scenario.platform !== "rancher" || metrics?.[0] !== undefined || metrics?.[1] === undefined) return false;
   const row = tierRows(before, catalog).find(({id}) => id === "observability");
-  const named = /separate nodes from about ([\d,]+) clusters in one management cluster/.exec(row?.why ?? "")?.[1];
+  const named = /Dedicated nodes are needed above about ([\d,]+) clusters per management cluster/.exec(
+    row?.why ?? ""
+  )?.[1];
   expect(Number(named?.replace(",", "")) / Number(largestManaged(after)?.clusters)).toBeCloseTo(1, 1);
   const others = ({bought}: Plan) =>
     sum(bought?.lines ?? [], ({lineId, count, vcpu}) => (/observability$/.test(lineId) ? 0 : count.plan * vcpu.plan));
@@ -129,7 +131,7 @@ test("the step from one size of Rancher to the next stands in the plan before it
     plan({clusters, machines: clusters, platform: "rancher"}, catalogs.onprem)
   );
   expect(before?.notices.find(({code}) => code === "platform-next-size")?.message).toBe(
-    "The next size of Rancher comes with more than 300 clusters or 3,000 machines in a management cluster: 3 nodes with 16 vCPU and 64 GiB each, in place of 8 and 32."
+    "Rancher needs its next deployment size above 300 clusters or 3,000 machines per management cluster. That size has 3 nodes with 16 vCPU and 64 GiB RAM each, up from 8 vCPU and 32 GiB."
   );
   expect([before, after].map((one) => one?.bill[0]?.vcpu.plan)).toEqual([8, 16]);
 });

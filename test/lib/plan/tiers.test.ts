@@ -22,7 +22,7 @@ test("tierRows(plan) has a row for what is off, with what it adds once it is swi
   ]);
   const etcd = rows.find(({id}) => id === "etcd");
   expect(etcd?.why).toMatch(
-    /^Runs on the control plane\. It needs separate nodes from about [\d,]+ clusters in one management cluster; yours has \d+\.$/
+    /^Shares the control plane nodes\. Dedicated nodes are needed above about [\d,]+ clusters per management cluster \(yours has \d+\)\.$/
   );
   const own = plan({clusters: 60, ...etcd?.input}, catalog);
   expect(etcd?.added?.month).toBeCloseTo((own.cost?.month.plan ?? 0) - (planned.cost?.month.plan ?? 0), 2);
@@ -45,10 +45,10 @@ test("managedOffer(plan) is the fee of the cloud in place of what the control pl
     name: "AKS",
     input: {managedControlPlane: true},
     month: expect.closeTo(-saved, 2),
-    price: `− ${Math.round(saved)} USD a month`
+    price: `−$${Math.round(saved)}/month`
   });
-  expect(planText(planned, catalog)).toContain(
-    `On AKS the management cluster itself would cost ${Math.round(saved)} USD a month less`
+  expect(planText(planned, catalog, undefined, {details: true})).toContain(
+    `Running the management cluster on AKS would cost $${Math.round(saved)}/month less`
   );
   expect(managedOffer(managed, catalog)).toBeUndefined();
   const own = await pricedCatalog("onprem");
@@ -58,5 +58,5 @@ test("managedOffer(plan) is the fee of the cloud in place of what the control pl
 test("a tier without nodes of its own counts clusters in one of several management clusters", async () => {
   const catalog = await pricedCatalog("onprem");
   const rows = tierRows(plan({clusters: 1_800, managementClusters: 6, layout: "multi"}, catalog), catalog);
-  expect(rows.find(({id}) => id === "etcd")?.why).toMatch(/in one management cluster; yours have 300[.]$/);
+  expect(rows.find(({id}) => id === "etcd")?.why).toMatch(/per management cluster \(yours have up to 300\)[.]$/);
 });

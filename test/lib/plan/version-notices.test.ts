@@ -12,8 +12,8 @@ const said = (input: ScenarioInput) =>
 test("versionNotices() tells what a provider needs, and when its contract ends", () => {
   expect(said({provider: "nutanix"})).toMatchInlineSnapshot(`
     [
-      "provider-needs: CAPX v1.10 needs Prism Central 7.5 and Prism Element 7.5, or newer.",
-      "contract-ends: CAPX v1.10 speaks the contract v1beta1, which Cluster API drops with v1.16 in April 2027: upgrade the provider before that release.",
+      "provider-needs: CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.",
+      "contract-ends: Upgrade CAPX v1.10 before Cluster API v1.16 (April 2027). That release drops the v1beta1 contract, which this provider version implements.",
     ]
   `);
   expect(said({provider: "vsphere"})).toEqual([]); // v1beta2
@@ -23,13 +23,13 @@ test("versionNotices() tells what a provider needs, and when its contract ends",
 test("versionNotices() names an untested pair, and why the plan itself takes one", () => {
   expect(said({provider: "metal3", capiVersion: "v1.14"})).toMatchInlineSnapshot(`
     [
-      "untested-versions: CAPM3 v1.13 was built with Cluster API v1.13, and nobody tests it with v1.14: take v1.13, or test the pair before you rely on it.",
+      "untested-versions: CAPM3 v1.13 is not tested with Cluster API v1.14. It was built against v1.13. Use v1.13, or test the combination before you rely on it.",
     ]
   `);
   const untested = ownProviders.filter((provider) => said({provider}).some((text) => text.startsWith("untested")));
   const maintained: readonly (string | undefined)[] = capiVersions.slice(-2);
   expect(untested).toEqual(ownProviders.filter((id) => !maintained.includes(factsOf(id).builtWith.at(-1))));
   expect(said({provider: "openstack"})[0]).toBe(
-    "untested-versions: CAPO v0.14 was built with Cluster API v1.12, which gets few fixes or none: the plan takes v1.14, as both speak the contract v1beta1. Test the pair before you rely on it."
+    "untested-versions: Test CAPO v0.14 with Cluster API v1.14 before you rely on it. The provider was built against v1.12, which receives few or no fixes. The plan uses v1.14 because both versions support the v1beta1 contract."
   );
 });
