@@ -46,16 +46,16 @@ test("parseUncertainty() names what it cannot use, and takes the rest", () => {
   );
   expect(Object.keys(uncertainty.marks)).toEqual(["input/clusters", "__proto__"]);
   expect(problems).toEqual([
-    "u.input/machines must have low at most likely, got 9 and 8; it was left as the plan has it",
-    "u.draws must be a whole number from 100 to 100000, got 7; 500 is used",
-    'u.seed must be a whole number from 0 to 999999, got "x"; 1 is used',
-    "u.input/clusters appears twice; the first one is used"
+    "u.input/machines must have low no greater than likely, got 9 and 8; using the plan's default",
+    "u.draws must be a whole number from 100 to 100000, got 7; using 500 instead",
+    'u.seed must be a whole number from 0 to 999999, got "x"; using 1 instead',
+    "u.input/clusters appears twice; using the first value"
   ]);
   const parameters = parametersOf(plan({}, catalog), catalog, {});
   expect(validSpreads(uncertainty.marks, parameters)).toEqual({
     marks: {"input/clusters": uncertainty.marks["input/clusters"]},
     problems: [
-      "u.__proto__ is not a parameter of this plan; its kind must be one of constant, guide, price, input, growth, as in input/clusters; it was left as the plan has it"
+      "u.__proto__ is not a parameter of this plan; use an ID such as input/clusters, starting with one of constant, guide, price, input, growth; using the plan's default"
     ]
   });
 });
@@ -69,8 +69,8 @@ test("validSpreads() holds inputs to the limits of their fields, and places to t
     "constant/fragmentation": pert(-1, 1, 2)
   };
   expect(validSpreads(marks, parameters).problems).toEqual([
-    "u.input/clusters must be from 1 to 50000, got 0; it was left as the plan has it",
-    "u.guide/medium/control-plane must be from 0 to 1, got 1.5; it was left as the plan has it",
-    "u.constant/fragmentation must not be below 0, got -1; it was left as the plan has it"
+    "u.input/clusters must be from 1 to 50000, got 0; using the plan's default",
+    "u.guide/medium/control-plane must be from 0 to 1, got 1.5; using the plan's default",
+    "u.constant/fragmentation must be at least 0, got -1; using the plan's default"
   ]);
 });

@@ -87,7 +87,7 @@ test("rank correlation: what rises with a parameter has 1, what does not depend 
     )
   });
   expect(correlationsOf("limit/etcd-db", only.plans, only.sample)).toEqual([
-    {parameter: "constant/bolt-factor", label: "Overhead of etcd on what it stores", rank: expect.closeTo(1, 9)}
+    {parameter: "constant/bolt-factor", label: "etcd storage overhead factor", rank: expect.closeTo(1, 9)}
   ]);
   expect(valuesOf("limit/unknown", only.plans)[0]).toBeNaN();
 });

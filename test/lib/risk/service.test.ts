@@ -66,10 +66,13 @@ test("desk.answer(setting, {about: overview}) has the years and the tiers of the
   const input = {clusters: 300, to: 600, by: "2028-12-01"};
   const today = "2026-12-23";
   const answer = await open().answer({...setting, input}, {about: "overview", today});
+  const forecast = await open().answer({...setting, input}, {about: "forecast", today});
   const {scenario} = plan(input, priced);
   const {room, actions} = aheadOf(scenario, priced, today) ?? {};
-  expect([answer.room, answer.actions]).toEqual([room, actions]);
-  expect(answer.tiers.map(({id}) => id)).toContain("etcd");
+  const {enough, months, shortages} = forecast;
+  expect([{rows: answer.utilization, enough, months, shortages}, forecast.actions]).toEqual([room, actions]);
+  expect(Object.keys(answer.tierPrices)).toContain("etcd");
+  expect(structuredClone(forecast)).toEqual(forecast);
   expect(structuredClone(answer)).toEqual(answer);
 });
 

@@ -113,8 +113,10 @@ test("quantiles rise with the share and stay within low and high", () => {
 test("spreadProblem() names the points that are wrong", () => {
   expect(spreadProblem(pert(1, 2, 3))).toBeUndefined();
   expect(spreadProblem(pert(2, 2, 2))).toBeUndefined();
-  expect(spreadProblem(pert(5, 2, 3))).toBe("must have low at most likely, got 5 and 2");
-  expect(spreadProblem(pert(1, 4, 3))).toBe("must have likely at most high, got 4 and 3");
+  expect(spreadProblem(pert(5, 2, 3))).toBe("must have low no greater than likely, got 5 and 2");
+  expect(spreadProblem(pert(1, 4, 3))).toBe("must have likely no greater than high, got 4 and 3");
   expect(spreadProblem(pert(1, Number.NaN, 3))).toBe("must have a number for likely, got NaN");
-  expect(spreadProblem({kind: "quantiles", p10: 3, p50: 2, p90: 4})).toBe("must have P10 at most P50, got 3 and 2");
+  expect(spreadProblem({kind: "quantiles", p10: 3, p50: 2, p90: 4})).toBe(
+    "must have P10 no greater than P50, got 3 and 2"
+  );
 });
