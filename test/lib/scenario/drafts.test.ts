@@ -26,11 +26,11 @@ test("fromClassDrafts(toClassDrafts(classes)) gives the same classes", () => {
 test("draftProblem(drafts) names the row and what its cell takes", () => {
   expect(draftProblem(drafts)).toBeUndefined();
   expect(draftProblem(but(1, {workers: ""}))).toBe(
-    "Workers of standard must be a whole number from 0 to 100,000, got nothing."
+    "Row 2: Workers must be a whole number from 0 to 100,000, got an empty value."
   );
-  expect(draftProblem(but(0, {controlPlaneMachines: "2"}))).toMatch(/^Row 1: .* of 0, 1, 3, 5, got 2/);
+  expect(draftProblem(but(0, {controlPlaneMachines: "2"}))).toMatch(/^Row 1: .* to 0, 1, 3 or 5, got 2/);
   expect(draftProblem(but(1, {name: "a,b"}))).toMatch(
-    /^Row 2: classes must have names of 1 to 40 characters without , :/
+    /^Row 2: Cluster profiles must have names of 1 to 40 characters, without control characters or separators \(, :\)/
   );
 });
 

@@ -114,8 +114,8 @@ test("withSaved(saved, scenario) never replaces one of the same name, and keeps 
   saved = withSaved(saved, {...q3, query: "?clusters=400"});
   expect(saved.scenarios.map(({name}) => name)).toEqual(["Q3", "Q3 (2)"]);
   for (let n = 2; n < MOST_SAVED; n++) saved = withSaved(saved, {name: `n${n}`, query: ""});
-  expect(() => withSaved(saved, {name: "more", query: ""})).toThrow("50 scenarios are kept already");
-  expect(() => withSaved(none, {name: "long", query: "x".repeat(20_001)})).toThrow("longer than");
+  expect(() => withSaved(saved, {name: "more", query: ""})).toThrow("the limit of 50 saved scenarios");
+  expect(() => withSaved(none, {name: "long", query: "x".repeat(20_001)})).toThrow("exceeds 20000 characters");
 });
 
 test("parseScenarioFile(text) says that it is nested too deeply, and counts no bracket in a name", () => {
@@ -124,7 +124,7 @@ test("parseScenarioFile(text) says that it is nested too deeply, and counts no b
     ['{"a":', "}"]
   ] as const)
     expect(wrong(`{"regions": ${open.repeat(6_000)}1${close.repeat(6_000)}}`)).toThrow(
-      /^is nested too deeply: at most 100 /
+      /^exceeds the maximum JSON nesting depth of 100$/
     );
   const regions = ["a", "b", "c"].map((name) => ({name: name + "[".repeat(39)}));
   expect(parseScenarioFile(JSON.stringify({regions})).input.regions).toHaveLength(3);

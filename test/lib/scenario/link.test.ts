@@ -1,11 +1,6 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {
-  formatLink,
-  pageParametersOf,
-  parseLink,
-  parseStoredLink
-} from "../../../src/lib/scenario/link.js";
+import {formatLink, pageParametersOf, parseLink, parseStoredLink} from "../../../src/lib/scenario/link.js";
 import {VERSION} from "../../../src/lib/scenario/released.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
@@ -22,8 +17,8 @@ test("pageParametersOf(query) takes the parameters of every page, as they were w
 const read = (query: string) => parseLink(query, catalog);
 
 test("formatLink(input) holds only what differs from the defaults, in the order of the fields", () => {
-  expect(formatLink({}, catalog)).toBe("");
-  expect(formatLink({clusters: 60, layout: "auto"}, catalog)).toBe("");
+  expect(formatLink({}, catalog)).toBe(`?basis=demand&v=${VERSION}`);
+  expect(formatLink({clusters: 60, layout: "auto"}, catalog)).toBe(`?basis=demand&v=${VERSION}`);
   expect(formatLink({machines: 6_000, clusters: 300}, catalog)).toBe(`?clusters=300&basis=demand&v=${VERSION}`);
   expect(formatLink({clusters: 300, machines: 900, rttMs: 0.5}, catalog)).toBe(
     `?clusters=300&machines=900&basis=demand&rttMs=0.5&v=${VERSION}`
@@ -60,7 +55,7 @@ test("parseLink(query) reads what somebody typed as of today, and says what an o
     hosts: "new"
   });
   expect(note).toBe(
-    "If this plan was made before 21 December 2026, it had other defaults (basis: larger, platform: Cluster API alone, keep free: 0 %, hosts: new servers)"
+    "If this plan was created before December 21, 2026, it used different defaults (Sizing method: Larger of the two, Platform: Cluster API only, Headroom: 0%, Hosts: New servers)"
   );
   for (const query of [
     "",
@@ -87,7 +82,10 @@ test("parseStoredLink(query of version 2 or 3) offers what a link offers, and sa
   const query = "?name=Fleet+today&clusters=300&basis=demand";
   expect(parseStoredLink(query, catalog)).toEqual(read(query));
   expect(read(query).readings).toMatchObject([
-    {input: {platform: "cluster-api"}, note: expect.stringMatching(/^If this plan was made before 22 December 2026, /)}
+    {
+      input: {platform: "cluster-api"},
+      note: expect.stringMatching(/^If this plan was created before December 22, 2026, /)
+    }
   ]);
   expect(parseStoredLink("?clusters=300", catalog)).not.toHaveProperty("readings");
 });

@@ -43,13 +43,16 @@ test("readMilestones(text) leaves out a total, and asks for the year and the mon
   for (const total of ["Total,700,14000", "Összesen,700,14000", ",700,14000"]) {
     const read = table(...two, total);
     expect(read, total).toHaveProperty("milestones.length", 2);
-    expect(read, total).toHaveProperty("notes", [expect.stringMatching(/^row 4.*: left out as a total$/)]);
+    expect(read, total).toHaveProperty("notes", [expect.stringMatching(/^skipped row 4.* because it is a total$/)]);
   }
   expect(table(...two, "2028-04,700,14000"), "a fleet that grows so").toHaveProperty("milestones.length", 3);
-  expect(table("Jan 15,300,6000", "Apr 15,350,7000")).toHaveProperty("problem", expect.stringContaining("its year"));
+  expect(table("Jan 15,300,6000", "Apr 15,350,7000")).toHaveProperty(
+    "problem",
+    expect.stringContaining("four-digit year")
+  );
   expect(table("2026.07,300,6000", "2027.1,350,7000")).toHaveProperty(
     "problem",
-    expect.stringMatching(/^row 3: .*write 2027-01 or 2027-10$/)
+    expect.stringMatching(/^row 3: .*use 2027-01 or 2027-10\)$/)
   );
 });
 

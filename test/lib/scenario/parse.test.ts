@@ -29,14 +29,14 @@ test("parseField(prices) reads what formatAmounts(amounts) writes", () => {
 test("checkField(prices) refuses 0 for what is divided by, and every input that it takes gives a finite cost", () => {
   expect(parseField(fields.prices, "onprem/overcommit:0")).toMatchInlineSnapshot(`
     {
-      "problem": "must have numbers from 0.1 to 1000000000, got 0 for "onprem/overcommit"",
+      "problem": "must have values from 0.1 to 1000000000, got 0 for "onprem/overcommit"",
     }
   `);
   expect(parseLink("?prices=onprem/amortisation-months:0", catalog)).toMatchInlineSnapshot(`
     {
       "input": {},
       "problems": [
-        "prices must have numbers from 1 to 1000000000, got 0 for "onprem/amortisation-months"; the default is used",
+        "prices must have values from 1 to 1000000000, got 0 for "onprem/amortisation-months". Using the default instead",
       ],
     }
   `);
@@ -63,11 +63,11 @@ test("scenarioProblem(input) holds rules about regions to the regions", () => {
   expect(scenarioProblem({regions, residency: ["eu"], regionRtt: {"eu/us": 80}})).toBeUndefined();
   expect(scenarioProblem({regions, residency: ["mars"]})).toEqual({
     field: "residency",
-    message: 'must name regions of the fleet, us, eu, got "mars"'
+    message: 'must refer to the fleet\'s regions (us, eu), got "mars"'
   });
   expect(scenarioProblem({regions, regionRtt: {"eu/eu": 3}})).toEqual({
     field: "regionRtt",
-    message: 'must name two regions of the fleet, such as a/b, of us, eu, got "eu/eu"'
+    message: 'must use region/region pairs from the fleet\'s regions (us, eu), got "eu/eu"'
   });
   expect(
     withoutUnusedFields({regions: regions.slice(0, 1), residency: ["us", "eu"], regionRtt: {"us/eu": 80}})
@@ -128,7 +128,9 @@ test("parseField(number, text) reads numbers as people write them, and never a t
   expect(parseField(fields.upgradeWindowHours, "0,5 h", "box")).toEqual({value: 0.5});
   expect(parseField(fields.managementClusters, "Auto")).toEqual({value: "auto"});
   expect(parseField(fields.crsPayloadKB, "43.125", "link")).toEqual({value: 43.125});
-  expect(wrong("crsPayloadKB", "43,750")).toBe('crsPayloadKB must be written as 43750 or 43.75, got "43,750"');
+  expect(wrong("crsPayloadKB", "43,750")).toBe(
+    'crsPayloadKB must be written as 43750 or 43.75 to avoid ambiguity, got "43,750"'
+  );
   expect(parseField(fields.clusters, "300\t6000", "box")).toHaveProperty("problem");
 });
 
@@ -170,7 +172,7 @@ test("parseField(regions) reads shares as people write them, and asks what parts
   const two = parse("us-east-1,eu-west-1");
   for (const text of ["us-east-1/eu-west-1", "us-east-1 | eu-west-1", "us-east-1 eu-west-1"])
     expect(parse(text), text).toEqual(two);
-  expect(problem("Berlin & Paris")).toContain("write Berlin,Paris, or Berlin & Paris:1 for one region");
+  expect(problem("Berlin & Paris")).toContain("use Berlin,Paris, or Berlin & Paris:1 for a single region");
   expect(parse("Berlin & Paris:1")).toEqual({value: [{name: "Berlin & Paris", share: 1}]});
 });
 
@@ -187,16 +189,18 @@ test("parseField(regions) reads lists as people part them, and a number of regio
   expect(parse("us:70%,eu:30%")).toEqual(parse("us:0,7;eu:0,3"));
   expect(parse("New York")).toEqual(list("New York"));
   expect(problem("westeurope northeurope")).toBe(
-    'must be comma-separated, got "westeurope northeurope": write westeurope,northeurope, or westeurope northeurope:1 for one region'
+    'must be comma-separated, got "westeurope northeurope" (use westeurope,northeurope, or westeurope northeurope:1 for a single region)'
   );
-  expect(problem("us:70,eu:30")).toBe('must have shares above 0 and up to 1, got 70: write 0.7 or 70% for "us"');
+  expect(problem("us:70,eu:30")).toBe(
+    'must have shares greater than 0 and at most 1, got 70 (use 0.7 or 70%) for "us"'
+  );
 });
 
 test("parseField(regions) keeps what links of before mean, and asks where a number stands alone", () => {
   const sole = (name: string) => ({value: [{name, share: 1}]});
   expect(parseField(fields.regions, "data centre", "link")).toEqual(sole("data centre"));
   expect(parseField(fields.regions, "3", "link")).toEqual({
-    problem: 'must have names, got "3": write 3:1 or region-1,region-2,region-3'
+    problem: 'must list region names, got "3" (use region-1,region-2,region-3, or 3:1 for a region with that name)'
   });
   for (const name of ["3", "data centre", "a-1 b-2"])
     for (const source of ["link", "flag"] as const)
