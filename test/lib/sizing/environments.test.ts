@@ -29,14 +29,14 @@ test("environments are read as shares or clusters, with regions, classes and who
 
 test.each([
   ["a:70%,b:20%", "add up to 100%, got 90%"],
-  ["a:70%,b:30", "all have a share, or all a number"],
-  ["a:70%,b", "all have a share, or all a number"],
+  ["a:70%,b:30", "all use shares, all use cluster counts"],
+  ["a:70%,b", "all use shares, all use cluster counts"],
   ["a,a", 'got "a" twice'],
-  ["a:0", "from 1 to 50000, got 0"],
+  ["a:0", "(1 to 50000), got 0"],
   ["a:many", 'got "many"'],
-  ["a,b=c", 'of its own, got "c"'],
-  ["a=b,b=a", 'of its own, got "b"'],
-  ["a:1:2", "must be comma-separated name"],
+  ["a,b=c", 'its own management clusters, got "c"'],
+  ["a=b,b=a", 'its own management clusters, got "b"'],
+  ["a:1:2", "must be a comma-separated list of name"],
   ["a,b,c,d,e,f,g,h,i,j,k", "at most 10 environments, got 11"]
 ])("the environments %s are refused: %s", (text, problem) => {
   expect(parseField(fields.environments, text)).toEqual({problem: expect.stringContaining(problem)});
@@ -44,7 +44,7 @@ test.each([
 
 test("a region that the fleet does not have is named", () => {
   expect(opened("regions=eu,us&environments=a,b@asia").problems).toEqual([
-    expect.stringContaining('regions of the fleet, eu, us, got "asia"')
+    expect.stringContaining('regions (eu, us), got "asia"')
   ]);
 });
 

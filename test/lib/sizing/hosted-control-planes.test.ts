@@ -74,7 +74,9 @@ test("volumes decide where a node attaches few: on AWS 100 control planes take 1
     4, 16, 16
   ]);
   expect(line?.storageGB.plan).toBe(100 + Math.ceil((25 / 3) * 16.1));
-  expect(said({provider: "aws"}, "control-planes-hosted")).toContain("13 nodes of their own, for their volumes.");
+  expect(said({provider: "aws"}, "control-planes-hosted")).toContain(
+    "13 dedicated nodes. The node count is driven by volumes."
+  );
 });
 
 test.each([
@@ -90,7 +92,7 @@ test.each([
 });
 
 test("where nobody published how many volumes a node attaches, the plan says that it does not count them", () => {
-  expect(said({provider: "metal3"}, "control-planes-hosted")).toContain("a node can attach is not counted");
+  expect(said({provider: "metal3"}, "control-planes-hosted")).toContain("volume attachment limit is not checked");
 });
 
 test("the room ends with the volumes that the nodes attach, one node lost", async () => {
@@ -100,7 +102,7 @@ test("the room ends with the volumes that the nodes attach, one node lost", asyn
   );
   expect(enough).toBe((12 * 25) / 3);
   expect(rows[0]).toMatchObject({
-    name: "Volume capacity of the nodes of hosted control planes",
+    name: "Hosted control plane node volume capacity",
     used: 285,
     capacity: 300
   });
@@ -109,7 +111,7 @@ test("the room ends with the volumes that the nodes attach, one node lost", asyn
 // Kubermatic issue 3748: a new version for 100 clusters started 300 pods. The half that stands twice is taken from it.
 test("a new version for all at once is warned of with its pods and nodes, and the plan has room for ten", () => {
   expect(said({provider: "gcp"}, "hosted-surge")).toMatch(
-    /all 100 .* 300 more pods, which takes 1 more node: upgrade 10 at/
+    /300 surge pods\. For the 100 control planes .* requires 1 extra node\. Upgrade 10 at/
   );
   const nodes = (pods: number) => lineOf({clusters: 10, hostedControlPlanes: "kkp", hostedFigures: {pods}})?.nodes.plan;
   expect([nodes(16), nodes(17)]).toEqual([2, 3]); // ten of 17 pods and half as many again are more than 250
@@ -118,8 +120,8 @@ test("a new version for all at once is warned of with its pods and nodes, and th
 // Kubermatic issue 12051: 11 clusters at once. How long one takes is our estimate, and no figure of the report.
 test("from eleven clusters on the pace of Kubermatic's controller is warned of, and counts in the time to create them", () => {
   const pace = (clusters: number) => said({clusters, machines: 3 * clusters}, "hosted-pace");
-  expect([pace(10), pace(11)]).toEqual([undefined, expect.stringContaining("raise maximumParallelReconciles")]);
+  expect([pace(10), pace(11)]).toEqual([undefined, expect.stringContaining("Raise maximumParallelReconciles")]);
   const {time} = rollout(plan(kubermatic, catalog), catalog);
   expect(time.waits.find(({id}) => id === "control-planes")?.minutes).toBe((100 / 10) * 3);
-  expect(said({hostedControlPlanes: "hypershift"}, "hosted-pace")).toContain("is not counted");
+  expect(said({hostedControlPlanes: "hypershift"}, "hosted-pace")).toContain("is not included");
 });

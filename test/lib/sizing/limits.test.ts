@@ -34,7 +34,7 @@ test("15,000 clusters and 100,000 machines in one management cluster are over by
   expect(over(planned, "hard")).toContain("api-memory");
   expect(planned.needed.policy).toEqual({managementClusters: 30, limit: "clusters-per-management-cluster"});
   expect(planned.notices.filter(({code}) => code === "limit-hard").map(({message}) => message)).toContainEqual(
-    expect.stringContaining("a control-plane node needs")
+    expect.stringContaining("Each control plane node requires")
   );
 });
 

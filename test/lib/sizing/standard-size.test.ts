@@ -34,7 +34,7 @@ test("one management cluster has no more clusters than anybody measured in one, 
   expect(within?.management.clusters).toBe(1);
   expect(beyond?.management.clusters).toBeGreaterThan(1);
   expect(beyond?.notices.find(({code}) => code === "raised-by-limit")?.message).toMatch(
-    /^There are 2 management clusters since no more than 3,619 clusters have been measured in one\.$/
+    /^The plan uses 2 management clusters\. No benchmark has tested more than 3,619 workload clusters per management cluster\.$/
   );
 });
 

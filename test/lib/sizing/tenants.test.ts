@@ -32,7 +32,7 @@ test("objects of another tenant count as one type, by their number or by their b
   expect(fullest({tenants: {"argo-cd": 5}})?.of).toBe(fullest({})?.of);
   // 5,000 objects of 15 kB: 75 of 100 MB, but half of 10,000 objects
   const own = fullest({tenants: {own: 50}, ownTenant: {meanKB: 15}});
-  expect(own).toMatchObject({of: "own-operator", unit: "MB", demand: 75, utilisation: 0.75});
+  expect(own).toMatchObject({of: "Custom operator", unit: "MB", demand: 75, utilisation: 0.75});
   // 20,000 of the 50,000 applications that ran in one cluster, which held their bytes
   const apps = fullest({tenants: {"argo-cd": 200}});
   expect(apps).toMatchObject({
@@ -52,7 +52,7 @@ test("operators of one's own that take longer for all objects than until the nex
   };
   // 3,000 objects of 2 s each are 100 minutes of work; ten at once do it in the 10 minutes of a resync
   expect(queue({seconds: 2})).toMatch(
-    /^Your operators take 100 min for the 3,000 objects .* every 10 min: .* on 10 at/
+    /^Your custom operators .* need 100 min to reconcile the 3,000 objects .* every 10 min\. Raise their concurrency to 10,/
   );
   expect(queue({seconds: 2, workers: 10})).toBeUndefined();
   expect(queue({})).toBeUndefined();
