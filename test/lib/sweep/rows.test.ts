@@ -10,9 +10,9 @@ import {books, gridFrom, textOf} from "./grids.js";
 test("parseShard(i/n) counts from 1", () => {
   expect(parseShard("1/1")).toEqual({index: 1, of: 1});
   expect(parseShard("7/7")).toEqual({index: 7, of: 7});
-  expect(() => parseShard("8/7")).toThrow('i from 1 to n and n from 1 to 1000000, got "8/7"');
+  expect(() => parseShard("8/7")).toThrow('1 ≤ i ≤ n ≤ 1000000, got "8/7"');
   for (const text of ["0/3", "x/y", "3", "1/0", "-1/3", "1.5/3", "1/2/3", "", "1/1000001"])
-    expect(() => parseShard(text)).toThrow("must be i/n with whole numbers");
+    expect(() => parseShard(text)).toThrow("must be i/n, such as 2/4, with integers");
 });
 
 test("shardRange(size, shard): ten in seven are 1, 1, 2, 1, 2, 1 and 2, in order", () => {
