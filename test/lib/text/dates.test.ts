@@ -76,12 +76,12 @@ test("readDate(text) refuses what no calendar has, and what lacks a year", () =>
     expect(dateOf(text), text.slice(0, 20)).toBeUndefined();
   expect(readDate("soon", {takes: "must be a month"})).toEqual({problem: 'must be a month, got "soon"'});
   expect(problemOf("46388")).toBe(
-    'must be a date such as 2026-01-31, got "46388": give the cells a date format, and save it again'
+    'must be a date such as 2026-01-31, got "46388" (format the cells as dates and save the file again)'
   );
 });
 
 test("dateReader(column) asks which is the day, unless another cell shows it", () => {
-  expect(problemOf("1/2/2027")).toBe('must be written as 2027-02-01 or 2027-01-02, got "1/2/2027"');
+  expect(problemOf("1/2/2027")).toBe('must be written as 2027-02-01 or 2027-01-02 to avoid ambiguity, got "1/2/2027"');
   expect(problemOf("1/2/2027", "3/4/2027", "2027-12-31", "")).toBeDefined();
   expect(dateOf("1/2/2027", "7/20/2026")).toBe("2027-01-02");
   expect(dateOf("1/2/2027", "20/7/2026")).toBe("2027-02-01");
@@ -90,13 +90,13 @@ test("dateReader(column) asks which is the day, unless another cell shows it", (
 });
 
 test("dateReader(column) asks for the year of Jan 15, unless another cell shows that the number is one", () => {
-  const problem = 'must be a date such as 2026-01-31, got "Jan 15": write its year with four digits';
+  const problem = 'must be a date such as 2026-01-31, got "Jan 15" (include a four-digit year)';
   expect(problemOf("Jan 15", "Apr 15")).toBe(problem);
   expect(problemOf("15 Jan")).toBe(problem.replace("Jan 15", "15 Jan"));
   expect(dateOf("Jan 27", "Okt 27")).toBe("2027-01"); // as Excel writes months in German
 });
 
 test("readDate(text) asks whether 2027.1 is what a spreadsheet left of 2027.10", () => {
-  expect(problemOf("2027.1")).toContain("write 2027-01 or 2027-10");
+  expect(problemOf("2027.1")).toContain("use 2027-01 or 2027-10");
   expect(dateOf("2027.10")).toBe("2027-10");
 });

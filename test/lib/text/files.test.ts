@@ -46,12 +46,12 @@ test("fileTable(workbook, form) takes the sheet that has the columns, and names 
     ["Ada", 1.125]
   ];
   const found = await fileTable(await workbook({Notes: notes, Fleet: fleet, Empty: []}), milestonesForm);
-  expect(found.notes).toEqual(['the sheet "Fleet" was read']);
+  expect(found.notes).toEqual(['used the sheet "Fleet"']);
   expect(readMilestones(found.text)).toEqual({milestones});
   expect(await problem(await workbook({Notes: notes, Others: notes}))).toBe(
-    'must have a sheet with the columns date, clusters and machines, got "Notes", "Others"'
+    'must have a sheet with the columns date, clusters and machines (sheets found: "Notes", "Others")'
   );
-  expect(await problem(await workbook({Empty: []}))).toContain("got an empty workbook");
+  expect(await problem(await workbook({Empty: []}))).toContain("(sheets found: none)");
 });
 
 test("fileTable(workbook, form) takes the sheet that people see, and not a hidden one before it", async () => {
@@ -62,7 +62,7 @@ test("fileTable(workbook, form) takes the sheet that people see, and not a hidde
   const book = changed(await workbook({old, Fleet: fleet}), "xl/workbook.xml", (xml) =>
     xml.replace('name="old"', 'name="old" state="hidden"')
   );
-  expect((await fileTable(book, milestonesForm)).notes).toEqual(['the sheet "Fleet" was read']);
+  expect((await fileTable(book, milestonesForm)).notes).toEqual(['used the sheet "Fleet"']);
 });
 
 test("fileTable(workbook, form) passes over sheets that are a chart or a dialog", async () => {
@@ -86,7 +86,7 @@ test("fileTable(workbook, form) names the rows that are hidden and hold somethin
     xml.replace(/<row r="[46]"/g, '$& hidden="1"').replace('<row r="7"', '$& hidden="true"')
   );
   const {text, notes} = await fileTable(hidden, milestonesForm);
-  expect(notes).toEqual(["row 4 is hidden and was read", "row 7 is hidden and was read"]);
+  expect(notes).toEqual(["included hidden row 4", "included hidden row 7"]);
   expect(readMilestones(text)).toHaveProperty("milestones.length", 3);
 });
 
@@ -102,7 +102,7 @@ test("fileTable(workbook, form) says of a formula that no spreadsheet has worked
     xml.replace(/<c r="D4"[^>]*>.*?<\/c>/, '<c r="D4"><f>C4*20</f><v /></c>')
   );
   const {text} = await fileTable(book, milestonesForm);
-  expect(readMilestones(text)).toHaveProperty("problem", expect.stringContaining("save it once in Excel"));
+  expect(readMilestones(text)).toHaveProperty("problem", expect.stringContaining("open and save the file in Excel"));
 });
 
 test("fileTable(workbook, form) reads days without a date format, by either calendar of Excel", async () => {
@@ -142,11 +142,11 @@ test("fileTable(workbook, form) writes numbers so that they can be read in one w
 
 test("fileTable(workbook, form) refuses a workbook that is broken, or would fill the memory", async () => {
   const bytes = await workbook({Fleet: fleet});
-  expect(await problem(bytes.slice(0, -100))).toBe("is a damaged or incomplete Excel workbook: save it again");
+  expect(await problem(bytes.slice(0, -100))).toBe("is a damaged or incomplete Excel workbook. Save it again in Excel");
   const far = changed(bytes, "xl/worksheets/sheet1.xml", (xml) =>
     xml.replace("</sheetData>", '<row r="1048576"><c r="XFD1048576"><v>1</v></c></row></sheetData>')
   );
-  expect(await problem(far)).toContain("has something in row 1048576 and in column 16384 of a sheet");
+  expect(await problem(far)).toContain("has a sheet that is too large (1048576 rows by 16384 columns)");
   const large = zipSync({...unzipSync(bytes), "xl/media.xml": [new Uint8Array(64_000_000), {level: 0}]});
-  expect(await problem(large)).toMatch(/^is an Excel workbook whose content must be at most 64 MB/);
+  expect(await problem(large)).toMatch(/^is an Excel workbook whose uncompressed size must be at most 64 MB/);
 });

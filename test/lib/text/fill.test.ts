@@ -9,7 +9,7 @@ test("fill(text, fillings) puts numbers, words and lists in their places", () =>
   expect(fill("{names} are left.", {names: [..."abcdef"]})).toBe("a, b, c and 3 more are left.");
   expect(fill("It has no {names or}.", {names: ["a", "b", "c"]})).toBe("It has no a, b or c.");
   expect(() => fill(text, {})).toThrow(
-    "nothing is given for {region} in: {region} has {clusters} clusters in {zones}."
+    "no value for the placeholder {region} in: {region} has {clusters} clusters in {zones}."
   );
 });
 

@@ -34,9 +34,9 @@ test("readNumber(text) reads what can mean only one number", () => {
 });
 
 test("readNumber(text) asks about what can mean two numbers, and takes both answers", () => {
-  expect(problemOf("43,750")).toBe('must be written as 43750 or 43.75, got "43,750"');
-  expect(problemOf("43.750")).toBe('must be written as 43750 or 43.75, got "43.750"');
-  expect(problemOf("43.125")).toBe('must be written as 43125 or 43.1250, got "43.125"');
+  expect(problemOf("43,750")).toBe('must be written as 43750 or 43.75 to avoid ambiguity, got "43,750"');
+  expect(problemOf("43.750")).toBe('must be written as 43750 or 43.75 to avoid ambiguity, got "43.750"');
+  expect(problemOf("43.125")).toBe('must be written as 43125 or 43.1250 to avoid ambiguity, got "43.125"');
   expect(numberOf("43.1250")).toBe(43.125);
 });
 
@@ -50,7 +50,7 @@ test("readNumber(text, {decimal, written, whole, min, max}) goes by what is know
   expect(numberOf("2.000", {whole: true, written: "program"})).toBe(2000);
   for (const range of [{max: 1000}, {min: 100}, {max: 1000, written: "program"} as const])
     expect(problemOf("1,500", range), "whether or not one of them fits").toBe(
-      'must be written as 1500 or 1.5, got "1,500"'
+      'must be written as 1500 or 1.5 to avoid ambiguity, got "1,500"'
     );
 });
 
@@ -63,7 +63,7 @@ test("readNumber(text) refuses a whole number with a part, and never makes 1 of 
   expect(problemOf("1,000", {min: 1, max: 365})).toBe('must be a number from 1 to 365, got "1,000"');
   expect(problemOf("2,5", clusters)).toBe('must be a whole number from 1 to 50000, got "2,5"');
   expect(problemOf("1.536", {...clusters, written: "program"})).toBe(
-    "must be a whole number from 1 to 50000, got 1.536: write 1536 for thousands"
+    "must be a whole number from 1 to 50000, got 1.536 (did you mean 1536?)"
   );
 });
 
@@ -74,7 +74,7 @@ test("readNumber(text, {unit}) takes the unit as people add it, and no other", (
   expect(numberOf("1 cluster", {unit: "clusters"})).toBe(1);
   expect(numberOf("$ 1,500.50", {unit: "USD/month"})).toBe(1500.5);
   expect(numberOf("20%", {unit: "%"})).toBe(20);
-  expect(problemOf("2 s", {unit: "ms", min: 0, max: 1000})).toBe('must be a number from 0 to 1000 in ms, got "2 s"');
+  expect(problemOf("2 s", {unit: "ms", min: 0, max: 1000})).toBe('must be a number from 0 to 1000 (in ms), got "2 s"');
   expect(problemOf("5 €", {unit: "USD"})).toBeDefined();
   expect(problemOf("20%", {unit: "clusters"})).toBeDefined();
 });
@@ -84,12 +84,12 @@ test("readNumber(text, {percent}) reads a share, and refuses one above its bound
   expect(numberOf("10%", share)).toBe(0.1);
   expect(numberOf("12,3 %", share)).toBe(0.123);
   expect(numberOf("0.1", share)).toBe(0.1);
-  expect(problemOf("10", share)).toBe("must be a share from 0 to 1, got 10: write 0.1 or 10%");
+  expect(problemOf("10", share)).toBe("must be a fraction from 0 to 1, got 10 (use 0.1 or 10%)");
 });
 
 test("readNumber(text, {percents}) asks whether 0.2 is a cell with 20%", () => {
   const percents = {unit: "%", percents: true};
-  expect(problemOf("0.2", percents)).toBe('must be written as 20% or 0.2%, got "0.2"');
+  expect(problemOf("0.2", percents)).toBe('must be written as 20% or 0.2% to avoid ambiguity, got "0.2"');
   expect(["20%", "0.2 %", "0", "1.5"].map((text) => numberOf(text, percents))).toEqual([20, 0.2, 0, 1.5]);
 });
 

@@ -5,7 +5,7 @@ const shown = (text: string) => unbroken(text).replaceAll("\u00a0", "~").replace
 
 test("unbroken(text) holds dates, signs and names of regions together, and nothing else", () => {
   expect(shown("")).toBe("");
-  expect(shown("Order by 1 August 2027, for March 2028.")).toBe("Order by 1~August~2027, for March~2028.");
+  expect(shown("Order by August 1, 2027, for March 2028.")).toBe("Order by August~1,~2027, for March~2028.");
   expect(shown("One: − 2,529 USD, + 7 later")).toBe("One: −~2,529 USD, +~7 later");
   expect(shown("If us-west-2 fails, set --kube-api-qps to 200.")).toBe(
     "If us=west=2 fails, set --kube-api-qps to 200."
