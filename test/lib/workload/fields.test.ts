@@ -23,7 +23,7 @@ test("what auto takes, as the help of a field says it, is the constant that the 
     volumes: ["pods-per-volume"]
   } as const;
   for (const [key, ids] of Object.entries(taken)) {
-    const [, auto = ""] = workloadFields[key as keyof typeof taken].help.split("; auto takes ");
+    const [, auto = ""] = workloadFields[key as keyof typeof taken].help.split(". Auto ");
     expect([key, numbersIn(auto)]).toEqual([key, ids.map(constantOf)]);
   }
 });

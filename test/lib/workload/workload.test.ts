@@ -181,6 +181,6 @@ test("explainWorkload(path) gives back every number, from inputs and rows of dat
     expect(explained(`workload.limits.${id}.capacity`).value).toBe(capacity);
   }
   expect(() => explained("workload.dns.nothing")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: workload.dns.nothing: is not a number of the workload cluster]`
+    `[Error: workload.dns.nothing: not a workload cluster value. Use a path such as workload.dns.replicas.likely]`
   );
 });
