@@ -104,7 +104,7 @@ function liesOf(explanation: Explanation, rule: Rule, template: string, findings
   const {formula, substituted = "", terms = []} = explanation;
   // terms of one name are told apart by their places
   const areAlike = terms.length > 1 && terms.every(({label, place}) => place && label === terms[0]?.label);
-  const names = rule.names.length ? rule.names : terms.map(({label, place}) => (areAlike ? `that of ${place}` : label));
+  const names = rule.names.length ? rule.names : terms.map(({label, place}) => (areAlike ? `${place} value` : label));
   const words = [
     ...(formula === filled(template, names) ? [] : [`the formula is ${formula}`]),
     ...(substituted ===

@@ -5,12 +5,12 @@ import {readFormula, sixDigits} from "./grammar.js";
 import type {Interval} from "./interval.js";
 
 /** Reasons that begin with words, though a formula stands in them. */
-const inWords = ["--max-requests-inflight", "--max-mutating-requests-inflight"];
+const inWords = ["--election-timeout", "--max-requests-inflight", "--max-mutating-requests-inflight"];
 
 /** What the formula at the beginning of a reason gives; undefined where there is none. */
 function reasoned({why}: ConfigValue): Interval | undefined {
-  const [head = ""] = why.split(/[:;]/);
-  const [, step] = /, up to a multiple of (\d+)/.exec(head) ?? [];
+  const [head = ""] = why.split(/[:;]|\. /);
+  const [, step] = /, rounded up to a multiple of (\d+)/.exec(head) ?? [];
   if (!/[×/(]/.test(head) || !/^(?:\d|max|min|ceil)/.test(head)) return undefined;
   const [low, high] = readFormula(head, sixDigits).evaluate();
   const upTo = (x: number) => (step ? Math.ceil(x / Number(step) - 1e-9) * Number(step) : x);

@@ -177,12 +177,12 @@ test("rules that are no formulas say so, and these are all", async () => {
 test("words behind a formula are these and hold no number, and names of terms are told apart", () => {
   expect([...findings.remarks].sort()).toEqual([
     "",
-    "larger parts first",
-    "on a line for each of them",
-    "one node lost",
-    "paid at both ends",
-    "since the tier has no upper end",
-    "so that the parts add up"
+    "because the scale tier has no upper bound",
+    "billed to both sender and receiver",
+    "listed on one BOM line per instance",
+    "remainder assigned in order",
+    "sized for N+1",
+    "so that the shares add up"
   ]);
   expect([...findings.rules].filter(({names}) => new Set(names).size < names.length).map(({names}) => names)).toEqual(
     []

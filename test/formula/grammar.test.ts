@@ -17,9 +17,9 @@ test("readFormula(text) works out what a text says", () => {
     ["max(3, 400) + min(1, 2, 0.5)", 400.5],
     ["ceil(7 / 2) + floor(7 / 2) + round(2.5) + round(2.4999999999999996)", 13],
     ["next odd(4) + next odd(5) + up to odd(3.2)", 15],
-    ["75 % × 8 GiB in MB", 6442.450944],
+    ["75% × 8 GiB in MB", 6442.450944],
     ["3 × 2 GiB in GB", 6.442450944],
-    ["(1.073741824 GB in GiB + 1) / 50 %", 4],
+    ["(1.073741824 GB in GiB + 1) / 50%", 4],
     ["2 × 1,073.741824 MB in GiB", 2],
     ["0.5 × (3² − 2²)", 2.5],
     ["2^(32 − 24) − 2", 254],
@@ -29,9 +29,9 @@ test("readFormula(text) works out what a text says", () => {
     ["3 > 4 ? 7 : (3 < 4) × 9", 9],
     ["3 × 2 parts × 730 h", 4380],
     ["0.333 × 1.5, to the cent", 0.5],
-    ["10 × 1 / 3, rounded down to the cent, so that the parts add up", 3.33],
+    ["10 × 1 / 3, rounded down to the cent so that the shares add up", 3.33],
     ["10 × 1 / 3, rounded up to the cent", 3.34],
-    ["0 / 0, or 0 where there is none", 0],
+    ["0 / 0, or 0 if the total is 0", 0],
     ["max(4, 5) + 1 for gaps + ceil(1) in reserve", 7],
     ["1e-7 × 1e+21", 1e14]
   ];

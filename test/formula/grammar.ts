@@ -16,7 +16,7 @@ const GB_IN_GIB = 1e9 / 1_024 ** 3;
 
 /** What stands behind a number and changes it. */
 const suffixes: readonly (readonly [text: string, of: (x: Interval) => Interval])[] = [
-  [" %", (x) => by(x, 0.01)],
+  ["%", (x) => by(x, 0.01)],
   ["²", (x) => squared(x)],
   [" GB in GiB", (x) => by(x, GB_IN_GIB)],
   [" MB in GiB", (x) => by(x, GB_IN_GIB / 1_000)],
@@ -29,11 +29,11 @@ const endings: Readonly<Record<string, string>> = {
   "to the cent": "cents",
   "rounded down to the cent": "centsDown",
   "rounded up to the cent": "centsUp",
-  "or 0 where there is none": "orNone"
+  "or 0 if the total is 0": "orNone"
 };
 
 /** Units that stand behind a number for the reader. */
-const units = /(?<=[\d)]) (?:h|parts|months|for gaps|in reserve|GiB(?! in))(?!\w)/g;
+const units = /(?<=[\d)]) (?:h|seconds|minutes|parts|months|for gaps|in reserve|GiB(?! in))(?!\w)/g;
 
 const by = (x: Interval, factor: number) => binary("*")(x, point(factor));
 const squared = ([low, high]: Interval): Interval =>
@@ -63,7 +63,7 @@ export const sixDigits: Numbers = (value, digits) => {
  * @throws Error where the text is no formula
  */
 export function readFormula(text: string, numbers: Numbers = point): Formula {
-  const [formula, ...words] = splitAtCommas(text);
+  const [formula, ...words] = splitAtCommas(text).flatMap((part) => part.split(/ (?=so that )/));
   const ending = endings[words[0] ?? ""];
   const [, count] = /… \((\d+) terms\)$/.exec(formula ?? "") ?? [];
   const compiled = compile(jsep(translated(formula ?? "")) as jsep.CoreExpression, {text, numbers});
