@@ -9,7 +9,9 @@ const failed = (code: string, message: string) => Object.assign(new Error(messag
 test("fileFailure(error, done) gives the reason in plain words, without code, call or name", () => {
   const open = failed("ENOENT", "ENOENT: no such file or directory, open '/a/b.csv.vm-30022.partial'");
   expect(fileFailure(open, "read")).toBe("cannot be read: it does not exist");
-  expect(fileFailure(open, "written")).toBe("cannot be written: its directory does not exist, or takes no new files");
+  expect(fileFailure(open, "written")).toBe(
+    "cannot be written: its directory does not exist or does not allow new files"
+  );
   expect(fileFailure(failed("ENOSPC", ""), "written")).toBe("cannot be written: the disk is full");
   expect(fileFailure(failed("EIO", "EIO: i/o error, read"), "read")).toBe("cannot be read: i/o error");
   expect(fileFailure(failed("E2", "E2: a fault, open '/a, b\n'"), "read")).toBe("cannot be read: a fault");
@@ -20,7 +22,7 @@ test("fileFailure(error, done) gives the reason in plain words, without code, ca
 test("headroom names files that it cannot read or write as they were typed", () => {
   const folder = folderOfTest();
   const gone = join(folder, "gone", "x.csv");
-  const written = "cannot be written: its directory does not exist, or takes no new files";
+  const written = "cannot be written: its directory does not exist or does not allow new files";
   expect(headroom("sweep", "--clusters", "1..2", "--out", gone)).toMatchObject({
     status: 2,
     stderr: [`headroom: --out ${gone}: ${written}`]

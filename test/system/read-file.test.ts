@@ -20,7 +20,7 @@ test("readFile(path) reads UTF-8 and UTF-16 with their marks, and what gzip has 
 
 test("readFile(path) names the line that is in an older code page instead of changing its letters", () => {
   const latin1 = Buffer.from("name,price\ngrün,1\n", "latin1");
-  expect(() => readFile(written(latin1))).toThrowError("must be UTF-8 text, but line 2 has a character that is not");
+  expect(() => readFile(written(latin1))).toThrowError("must be UTF-8 text, but line 2 contains an invalid character");
 });
 
 test("readFile(path, most) says how large a file may be, packed or without a size of its own", () => {
@@ -28,7 +28,7 @@ test("readFile(path, most) says how large a file may be, packed or without a siz
   expect(() => readFile("/dev/zero", 3_000_000)).toThrowError(/^must be at most 3 MB$/);
   expect(() => readFile(written(gzipSync(Buffer.alloc(9_000_000))), 3_000_000)).toThrowError("must be at most 3 MB");
   expect(() => readFile(written(gzipSync("x").subarray(0, 12)))).toThrowError(
-    "cannot be unpacked: unexpected end of file"
+    "cannot be decompressed: unexpected end of file"
   );
   expect(() => readFile(folder)).toThrowError("cannot be read: it is a directory, not a file");
 });

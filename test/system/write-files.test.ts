@@ -20,7 +20,9 @@ test("writeFiles(directory, files) creates directories, and scripts that can be 
 test("writeFiles(directory, files) refuses a directory that holds something, unless forced", () => {
   const directory = folderOfTest();
   writeFileSync(join(directory, "mine.txt"), "mine");
-  expect(() => writeFiles(directory, files)).toThrow("is not empty: choose another, or add --force to write into it");
+  expect(() => writeFiles(directory, files)).toThrow(
+    "is not empty. Choose another directory, or add --force to write to it."
+  );
   expect(readdirSync(directory)).toEqual(["mine.txt"]);
   writeFiles(directory, files, {force: true});
   expect(readFileSync(join(directory, "mine.txt"), "utf8")).toBe("mine");
@@ -31,7 +33,7 @@ test("writeFiles(directory, files) refuses a directory that holds something, unl
 test("writeFiles(directory, files) writes nothing at all when a file would lie outside", () => {
   for (const path of ["../out.yaml", "/tmp/out.yaml", "a/../../out.yaml", "..", "", "a/.."]) {
     const directory = join(folderOfTest(), "inside");
-    expect(() => writeFiles(directory, [...files, {...files[0], path}])).toThrow("lies outside");
+    expect(() => writeFiles(directory, [...files, {...files[0], path}])).toThrow("is outside the directory");
     expect(existsSync(directory)).toBe(false);
   }
   const dots = folderOfTest();
@@ -42,11 +44,11 @@ test("writeFiles(directory, files) writes nothing at all when a file would lie o
 test("writeFiles(directory, files) does not follow links out of the directory", () => {
   const [directory, elsewhere] = [folderOfTest(), folderOfTest()];
   symlinkSync(elsewhere, join(directory, "a"));
-  expect(() => writeFiles(directory, files, {force: true})).toThrow("holds a symbolic link, a,");
+  expect(() => writeFiles(directory, files, {force: true})).toThrow("cannot write through the symbolic link a");
   const other = folderOfTest();
   mkdirSync(join(other, "x"));
   symlinkSync(join(elsewhere, "run.sh"), join(other, "run.sh"));
-  expect(() => writeFiles(other, files, {force: true})).toThrow("holds a symbolic link, run.sh,");
+  expect(() => writeFiles(other, files, {force: true})).toThrow("cannot write through the symbolic link run.sh");
   expect(readdirSync(elsewhere)).toEqual([]);
 });
 

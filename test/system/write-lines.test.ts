@@ -24,14 +24,14 @@ test("writeLines(a file that is there) keeps it unless forced", async () => {
   const path = join(directory, "a.csv");
   writeFileSync(path, "old");
   await expect(writeLines(path, ["new"])).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: already exists: choose another name, or add --force to overwrite it]`
+    `[Error: already exists. Choose another name, or add --force to overwrite it.]`
   );
   expect(readFileSync(path, "utf8")).toBe("old");
   await writeLines(path, ["new"], {force: true});
   expect(readFileSync(path, "utf8")).toBe("new");
   mkdirSync(join(directory, "b"));
   await expect(writeLines(join(directory, "b"), ["new"], {force: true})).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: is not a regular file, and is not overwritten]`
+    `[Error: cannot be overwritten because it is not a regular file]`
   );
 });
 
