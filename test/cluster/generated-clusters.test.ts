@@ -94,7 +94,7 @@ test("scale-test/create-clusters.sh creates a batch, and ends once it is availab
   const env = {...process.env, KUBECTL: await kubectl(), CLUSTERCTL: await clusterctl()};
   const arguments_ = [script, written("template.yaml", template?.text ?? ""), "v1.35.0"];
   const {stdout} = await promisify(execFile)("bash", arguments_, {env});
-  expect(stdout).toMatch(/^clusters 1 to 2 of 2$/m);
+  expect(stdout).toMatch(/^Creating clusters 1 to 2 of 2$/m);
   expect(stdout).toMatch(/scale-test-2 condition met/);
 });
 
@@ -167,7 +167,7 @@ test("up.sh and cluster.sh run as written, twice, and make a second cluster besi
     return new Set((await promisify(execFile)(KUBECTL, asked)).stdout.split(" "));
   };
   written("helm", "#!/usr/bin/env bash\n[[ $1 != status ]]\n");
-  expect(await run("up.sh")).toContain("A Prometheus runs here already");
+  expect(await run("up.sh")).toContain("Prometheus is already installed");
   expect(await kinds()).toEqual(new Set(["PrometheusRule"]));
   written("helm", "#!/usr/bin/env bash\n");
   for (const _ of ["new", "again"]) expect(await run("up.sh")).toContain("The management cluster is set up.");
@@ -196,14 +196,14 @@ async function backup(name: string, namespace: string, ...args: string[]): Promi
 test("backup/compare-clusters.sh pauses a cluster once it runs a node that no object names", options, async () => {
   const name = "compared";
   await becomesAvailable(name, clusterTemplates(context));
-  expect(await backup("compare-clusters.sh", name)).toBe("1 clusters are as their objects say, 0 are paused.\n");
+  expect(await backup("compare-clusters.sh", name)).toBe("Clusters that match their objects: 1. Paused: 0.\n");
   const secret = (await server.api.get(`/api/v1/namespaces/${name}/secrets/${name}-kubeconfig`)) as Kubeconfig;
   const workload = written("workload.kubeconfig", Buffer.from(secret.data.value, "base64").toString());
   const node = {apiVersion: "v1", kind: "Node", metadata: {name: "new"}, spec: {providerID: "in-memory:///new"}};
   const file = written("node.json", JSON.stringify(node));
   const create = [`--kubeconfig=${workload}`, "create", "--validate=false", "-f", file];
   await promisify(execFile)(await kubectl(), create);
-  expect(await backup("compare-clusters.sh", name)).toContain("  runs without an object: in-memory:///new\n");
+  expect(await backup("compare-clusters.sh", name)).toContain("  node without a Machine: in-memory:///new\n");
   const cluster = await server.api.get(`/apis/cluster.x-k8s.io/v1beta2/namespaces/${name}/clusters/${name}`);
   expect(cluster).toMatchObject({spec: {paused: true}});
 });

@@ -140,9 +140,9 @@ onServer("the fourth look is within the forecast of the three before", () => {
 });
 
 onServer("a step that was taken is among what changed, and no longer among what to change", () => {
-  const hasStep = reviews.map(({steps}) => steps.some(({problem}) => problem.includes("elect no leader")));
+  const hasStep = reviews.map(({steps}) => steps.some(({problem}) => problem.includes("Enable leader election")));
   expect(hasStep).toEqual([true, false]);
-  expect(reviews[1]?.changes).toContain("cluster-api now runs with --leader-elect=true.");
+  expect(reviews[1]?.changes).toContain("The cluster-api controller now runs with --leader-elect=true.");
 });
 
 onServer(
@@ -211,7 +211,7 @@ onServer(
     expect([scheduled.status, requested.status], scheduled.said + requested.said).toEqual([0, 3]);
     expect(git(at("origin"), "log", "--all", "--name-only", "--format=")).toBe("capacity/2026-12-01.txt\n");
     expect(comments[1]?.body).toMatch(
-      /What changed since 1 December 2026.*5 clusters more.*what runs out.*planned for 40.*Fails/s
+      /Changes since December 1, 2026.*cluster count rose by 5 .*USED TODAY.*the plan has 40.*Check failed/s
     );
     const summary = readFileSync(at("summary.md"), "utf8");
     expect(summary.match(/^### Headroom$/gm)).toHaveLength(2);

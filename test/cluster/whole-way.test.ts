@@ -68,7 +68,7 @@ function fleetOf(name: string, input: ScenarioInput, wanted: string[] = []) {
   const filled = read("values.sh").replace(/^# (.*)\nexport (\w+)=.*:-\}"$/gm, (lines, about: string, id: string) => {
     if (about.includes(" Default: ")) return lines;
     if (about.includes("Secret:")) secrets[id] = id.endsWith("_URL") ? `https://example.com/${SECRET}` : SECRET;
-    const example = /.*, such as (.*?)\.(?: See:|$)/.exec(about)?.[1] ?? valueFor(id);
+    const example = /.*, such as (.*?)\.(?: Find it with |$)/.exec(about)?.[1] ?? valueFor(id);
     return id in secrets || !needed.includes(id) ? lines : lines.replace(/\}"$/, () => `${example}}"`);
   });
   writeFileSync(`${folder}.filled`, filled);
@@ -324,7 +324,7 @@ describe.skipIf(inject("leftOut"))("the whole way", {retry: 0, timeout: 1_200_00
       if (!cluster) throw new Error("no cluster");
       const input = name === "nkp" ? ({provider: "nutanix", platform: name} as const) : {provider: name, ...MORE[name]};
       const [fleet, stopped] = [fleetOf(name, input), fleetOf(`${name}-stopped`, input)];
-      const asked = [...fleet.read("README.md").matchAll(/(\d+) nodes of (\d+) vCPU and (\d+) GiB/g)];
+      const asked = [...fleet.read("README.md").matchAll(/(\d+) nodes \((\d+) vCPU and (\d+) GiB per node\)/g)];
       const groups = asked.map(([, ...numbers]) => numbers.map(Number));
       await cluster.addNodes(
         groups.map(([count = 0, vcpu = 0, memoryGiB = 0]) => ({count, vcpu, memoryGiB})),
