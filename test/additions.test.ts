@@ -105,7 +105,7 @@ test("a new provider is one folder: it is chosen, planned, priced, configured an
 
 test("a provider that lacks a file is refused by name when the tables are read", async () => {
   const without = (name: string) => (path: string) => readData(path === `providers/gcp/${name}` ? "nothing" : path);
-  const missing = (name: string) => `providers/gcp/${name}: is missing, and the provider gcp needs it`;
+  const missing = (name: string) => `providers/gcp/${name}: file is missing but required for provider gcp`;
   expect(() => namesModule(without("provider.yaml"), ["gcp"])).toThrow(missing("provider.yaml"));
   await expect(loadCatalog(without("versions.csv"))).rejects.toThrow(missing("versions.csv"));
   expect(() => loadConfigTables(without("template.yaml"), listData, library)).toThrow(missing("template.yaml"));

@@ -133,13 +133,14 @@ test("sentences, memo and the text for a terminal say the plan's own cost and ha
     const planned = plan({...input, priceBook: "aws"}, catalog);
     const usd = formatUsd(planned.cost?.eachMonth.plan ?? Number.NaN);
     const made = memo([{letter: "a", name: "a", plan: planned, catalog}], catalog, new Date(TODAY));
-    expect(costHeadline(planned, catalog)).toContain(`${usd} a month`);
-    expect(planText(planned, catalog)).toContain(`${usd} a month`);
-    expect(planText(planned, catalog)).toContain(headline(planned, catalog));
+    const unwrapped = planText(planned, catalog).replaceAll("\n", " ");
+    expect(costHeadline(planned, catalog)).toContain(`${usd}/month`);
+    expect(unwrapped).toContain(`${usd}/month`);
+    expect(unwrapped).toContain(headline(planned, catalog));
     expect(headline(planned, catalog)).toContain(formatNumber(planned.bought?.orders[0]?.count.plan ?? Number.NaN));
     const {unmanaged} = failureOf(planned, catalog).rows[1] ?? {};
     expect(made.options[0]?.losses["management-cluster"]).toContain(
-      `${formatCount(unmanaged?.clusters ?? Number.NaN, "clusters")} cannot be changed`
+      `${formatCount(unmanaged?.clusters ?? Number.NaN, "clusters")} unmanaged`
     );
   }
 });

@@ -62,13 +62,13 @@ function wrongFor(key: FieldKey): readonly unknown[] {
 
 test("what does not hold between fields is named, and the rest of a link is kept", async () => {
   const wrongLinks = {
-    "clusters=5&machines=3": "machines must be at least the number of clusters, 5, got 3",
-    "clusters=5&classes=edge:10:1:0": "clusters must be the sum of the classes, 10, or left out, got 5",
-    "classes=a:50000:1:9,b:50000:1:9": "classes must have at most 50000 clusters together, got 100000",
+    "clusters=5&machines=3": "machines must be at least the number of clusters (5), got 3",
+    "clusters=5&classes=edge:10:1:0": "clusters must match the cluster profile total (10) or be omitted, got 5",
+    "classes=a:50000:1:9,b:50000:1:9": "classes must have at most 50000 clusters in total, got 100000",
     "provider=nutanix&providerVersion=v9": "providerVersion must be one of newest, v1.4, v1.5",
     "provider=in-memory&providerVersion=v1.8": 'providerVersion must be one of newest for in-memory, got "v1.8"',
-    "residency=mars": 'residency must name regions of the fleet, region-1, got "mars"',
-    "regionRtt=a/b:3": 'regionRtt must name two regions of the fleet, such as a/b, of region-1, got "a/b"'
+    "residency=mars": 'residency must refer to the fleet\'s regions (region-1), got "mars"',
+    "regionRtt=a/b:3": 'regionRtt must use region/region pairs from the fleet\'s regions (region-1), got "a/b"'
   };
   for (const [query, message] of Object.entries(wrongLinks)) {
     const {input, problems} = parseLink(`?${query}&edition=pro`, catalog);
@@ -101,7 +101,9 @@ for (const key of fieldKeys) {
 }
 
 test("an unknown parameter is named, as a flag, in a link and in a file", () => {
-  expect(() => parseArguments(["plan", "--nodes=5"])).toThrowError("unknown flag --nodes; see --help");
-  expect(parseLink("?nodes=5", catalog).problems).toEqual(['"nodes" is not a field of a scenario and was ignored']);
-  expect(() => parseScenarioFile('{"nodes": 5}')).toThrowError('"nodes" is not a field of a scenario');
+  expect(() => parseArguments(["plan", "--nodes=5"])).toThrowError('unknown flag --nodes. See "headroom plan --help".');
+  expect(parseLink("?nodes=5", catalog).problems).toEqual([
+    '"nodes" is not a valid setting for a scenario and was ignored'
+  ]);
+  expect(() => parseScenarioFile('{"nodes": 5}')).toThrowError('"nodes" is not a valid scenario field');
 });

@@ -41,16 +41,18 @@ test.each([
 
 test("verify reads the fdatasync test of a support bundle, and says why another test of fio is of no use", async () => {
   const {output, over} = await headroom("verify --clusters 300 --fio fio-fsperf-3.28.json");
-  expect([output, over]).toEqual([expect.stringContaining("12.9"), expect.stringMatching(/^missed/)]);
+  expect([output, over]).toEqual([expect.stringContaining("12.9"), expect.stringMatching(/^targets missed:/)]);
   await expect(headroom("verify --clusters 300 --fio fio-randwrite-json-plus-normal.txt")).rejects.toThrow(
-    "no job that writes as etcd does"
+    "no job simulates etcd writes"
   );
 });
 
 test("verify reads an answer of VictoriaMetrics by the name of its file, and asks for such a name", async () => {
   const read = () => brought("vm-answer.json");
   expect((await headroom("verify --clusters 300 --prometheus fsync-p99.json", read)).output).toContain("14.3");
-  await expect(headroom("verify --clusters 300 --prometheus vm-answer.json")).rejects.toThrow("name the file after it");
+  await expect(headroom("verify --clusters 300 --prometheus vm-answer.json")).rejects.toThrow(
+    "Name the file after a query ID"
+  );
 });
 
 test("saved scenarios keep their five members of etcd, and the prices of their cloud", () => {

@@ -50,16 +50,19 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
           DATA_DIR: member.data,
           ...env
         });
-      expect(restore(first)).toMatchObject({status: 1, stderr: expect.stringContaining("etcd still runs here")});
+      expect(restore(first)).toMatchObject({status: 1, stderr: expect.stringContaining("etcd is still running")});
       for (const member of running) await member.stop();
       const manifests = join(workspace.folder, "manifests");
       mkdirSync(manifests);
       writeFileSync(join(manifests, "kube-apiserver.yaml"), "");
       expect(restore(first, {MANIFESTS: manifests})).toMatchObject({
         status: 1,
-        stderr: expect.stringMatching(/move .*away/)
+        stderr: expect.stringMatching(/move .* out of /)
       });
-      expect(restore({...first, name: "d"})).toMatchObject({status: 1, stderr: expect.stringContaining("has no d")});
+      expect(restore({...first, name: "d"})).toMatchObject({
+        status: 1,
+        stderr: expect.stringContaining("does not include d")
+      });
 
       for (const member of etcd.members) {
         const {status, stderr} = restore(member);
@@ -68,7 +71,7 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
       const files = readdirSync(first.data);
       expect(restore(first)).toMatchObject({
         status: 0,
-        stdout: expect.stringContaining("restored from this snapshot already")
+        stdout: expect.stringContaining("already restored from this snapshot")
       });
       expect(readdirSync(first.data)).toEqual(files);
       running = await etcd.start();
@@ -94,7 +97,7 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
       const maintain = () =>
         etcd.script("etcd/maintain.sh", [], {ENDPOINTS, SNAPSHOT: join(workspace.folder, "before.db")});
       await running.at(-1)?.stop();
-      expect(maintain()).toMatchObject({status: 1, stderr: expect.stringContaining("does not answer")});
+      expect(maintain()).toMatchObject({status: 1, stderr: expect.stringContaining("does not respond")});
       expect(etcd.call(first, "alarm", "list")).toContain("NOSPACE");
 
       await etcd.startOne(etcd.members.at(-1) as Member, "--quota-backend-bytes=16777216");
@@ -110,7 +113,7 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
       const etcd = await threeMembers(workspace, version, await programs());
       const ENDPOINT = `http://127.0.0.1:${await freePort()}`;
       const {status, stderr} = etcd.script("backup/snapshot.sh", [], {ENDPOINT});
-      expect([status, stderr]).toEqual([1, expect.stringContaining("NO SNAPSHOT")]);
+      expect([status, stderr]).toEqual([1, expect.stringContaining("SNAPSHOT FAILED")]);
     })
   );
 }

@@ -113,7 +113,9 @@ test("ARO-HCP pull request 5243: routers of 100 hosted control planes take 43 to
 
 test("EKS Anywhere issue 3522: all ten clusters at once need 20 more machines", () => {
   const {notices} = plan({clusters: 10, machines: 100, provider: "vsphere"}, catalog);
-  expect(notices.find(({code}) => code === "managers-upgrade")?.message).toContain("keep room for 20 more machines");
+  expect(notices.find(({code}) => code === "managers-upgrade")?.message).toContain(
+    "Reserve surge capacity for 20 machines"
+  );
 });
 
 test("Google supports 100 clusters of ten nodes in an admin cluster, and Microsoft 32 on an Azure Local", () => {
@@ -138,37 +140,47 @@ test.each<[string, ScenarioInput, string, RegExp]>([
     "part-memory",
     /cert-manager .* up to 8\.\d/
   ],
-  ["Kubermatic issue 15666", {...gitops, clusters: 300}, "part-memory", /Kyverno .* more than its chart allows/],
+  [
+    "Kubermatic issue 15666",
+    {...gitops, clusters: 300},
+    "part-memory",
+    /Kyverno .* exceeds the limit in its Helm chart/
+  ],
   [
     "Snapp's operator",
     {...gitops, clusters: 100, tenants: {own: 335}, ownTenant: {meanKB: 8}},
     "part-memory",
-    /operators .* take 4\.\d/
+    /operators can use 4\.\d/
   ],
   [
     "kubara",
     {...gitops, clusters: 150, applicationsPerCluster: 6},
     "part-memory",
-    /Argo CD .* as much as 100\. .* not counted/
+    /Argo CD .* up to 100 GiB\. .* not modeled/
   ],
   [
     "kustomize-controller issue 1111",
     {clusters: 184, platform: "flux"},
     "flux-at-once",
-    /Not counted .* --concurrent=20/
+    /assumes the default Flux settings.* --concurrent=20/
   ],
-  ["Thanos issue 6118", {clusters: 15, centraliseMetrics: true}, "series-not-measured", /Not counted: .* receivers/],
+  [
+    "Thanos issue 6118",
+    {clusters: 15, centraliseMetrics: true},
+    "series-not-measured",
+    /excludes .* receiver replicas/
+  ],
   [
     "Kyma's 6,000 objects",
     {clusters: 100, tenants: {own: 60}},
     "own-pace-unknown",
-    /not counted\. With 6,000 .* 0\.1 s/
+    /does not check their throughput .* With 6,000 .* 0\.1 s/
   ],
   [
     "backup-restore-operator issue 242",
     {clusters: 60, platform: "rancher"},
     "restore-stalls",
-    /Not counted .* four days/
+    /excludes stalled restores.* four days/
   ]
 ])("who would meet what %s reports is warned, and told what is not counted", (_, input, code, words) => {
   const said = (fleet: ScenarioInput) =>
@@ -179,9 +191,11 @@ test.each<[string, ScenarioInput, string, RegExp]>([
 
 test("Cluster API issues 3770 and 5957: plan and configuration say not to restore its objects by Velero", () => {
   const fleet = {clusters: 2, machines: 12, provider: "metal3", platform: "cluster-api"} as const;
-  expect(failureOf(plan(fleet, catalog), catalog).note).toContain("after Velero, machines have been replaced");
+  expect(failureOf(plan(fleet, catalog), catalog).note).toContain(
+    "Velero restores have caused machines to be replaced"
+  );
   const readme = filesFor(fleetContextFor(fleet), ["velero"]).find(({path}) => path === "backup/README.md");
-  expect(readme?.text).toContain("Do not restore the objects of Cluster API by Velero");
+  expect(readme?.text).toContain("Do not restore Cluster API objects with Velero");
 });
 
 // No check of the figure: the report does not tell the limit with which the manager was killed.

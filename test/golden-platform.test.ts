@@ -219,12 +219,16 @@ test("a plan says where its platform is larger than anybody measured or publishe
       code.startsWith("platform-") ? [message] : []
     );
   expect(codes({clusters: 60})).toEqual([]);
-  expect(codes({clusters: 400})[0]).toMatch(/^The vendor of NKP Pro or Ultimate does not publish how/);
-  expect(codes({clusters: 600, machines: 600, platform: "rancher"})[0]).toMatch(
-    /up to 500 clusters with 5,000 machines; a management cluster here has 600 with 600/
+  expect(codes({clusters: 400})[0]).toMatch(
+    /^Scaling for NKP Pro or Ultimate is an estimate\. The vendor does not publish how/
   );
-  expect(codes({clusters: 4_000, machines: 4_000, platform: "acm"})[0]).toMatch(/measured with up to 3,501 clusters/);
+  expect(codes({clusters: 600, machines: 600, platform: "rancher"})[0]).toMatch(
+    /up to 500 clusters and 5,000 machines\. The largest management cluster has 600 clusters and 600 machines/
+  );
+  expect(codes({clusters: 4_000, machines: 4_000, platform: "acm"})[0]).toMatch(
+    /Benchmarks cover up to 3,501 clusters/
+  );
   expect(codes({clusters: 100, platform: "flux"})[0]).toMatch(
-    /Flux was measured with up to 1,000 objects on one management cluster/
+    /Flux are extrapolated\. Benchmarks cover up to 1,000 objects per management cluster/
   );
 });

@@ -26,7 +26,7 @@ test.each([
     }
   );
   expect(status).toBe(3);
-  expect(stdout.split("\n", 1)[0]).toContain(`${times.toLocaleString("en-US")} are wrong`); // one in each copy
+  expect(stdout.split("\n", 1)[0]).toContain(`${times.toLocaleString("en-US")} errors`); // one in each copy
   expect(Number(stderr.trim().split("\n").at(-1)) * 1_024).toBeLessThan(600_000_000);
 });
 

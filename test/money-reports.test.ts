@@ -75,7 +75,7 @@ test("pokgak.xyz/articles/hidden-cost-lgtm: metrics cross zones, and logs and tr
   // 6 million series every 30 s, 50 bytes to each of two replicas, two of three across zones, 0.01 USD at both ends
   const written = (((6e6 / 30) * 730 * 3_600 * 50 * 2) / 2 ** 30) * (2 / 3) * 0.02;
   expect(usd(/zone-write/)).toBeCloseTo(written, 1);
-  expect(withoutPrice(cost)).toContain("Traffic of logs and traces between zones");
+  expect(withoutPrice(cost)).toContain("Cross-zone log and trace traffic");
 });
 
 test("2i2c-org/infrastructure#431: a control plane of one's own costs more than that of EKS", () => {
@@ -96,8 +96,8 @@ test("openstreetmap/operations#1372: a server with 256 GiB and 8 TB of flash for
 });
 
 test("whoever has a managed control plane is told what an old version and a larger tier add", () => {
-  expect(priced(eks).said("control-plane-fee")).toMatch(/365 USD a month more.*1,205 to 10,147 USD/);
-  expect(priced({...eks, provider: "gcp"}).said("control-plane-fee")).toMatch(/365 USD a month more\.$/);
+  expect(priced(eks).said("control-plane-fee")).toMatch(/adds \$365\/month.*\$1,205 to \$10,147\/month/);
+  expect(priced({...eks, provider: "gcp"}).said("control-plane-fee")).toMatch(/adds \$365\/month per cluster\.$/);
   expect(priced({...eks, extendedSupport: true, controlPlaneTier: "xl"}).said("control-plane-fee")).toBeUndefined();
 });
 
@@ -111,7 +111,7 @@ test("a book without the prices of requests, tiers, old versions and metrics pri
   } as const;
   const {usd, said, cost} = priced({...eks, ...wishes}, {...aws, services});
   expect([usd(/\/(fee|tier)$/), usd(/reads|writes|^metrics/)]).toEqual([73, 0]);
-  expect(said("control-plane-terms")).toContain("no control plane of the tier 2xl and fee for extended support");
+  expect(said("control-plane-terms")).toContain("no price for the 2xl control plane tier and no extended support fee");
   expect(cost.unpriced.map(({field}) => field)).toEqual(["managedMetrics"]);
 });
 
@@ -121,7 +121,7 @@ test("the managed service for metrics is priced by its tiers, and compared with 
   // 262,800 million samples: 2,000 at 0.09, 250,000 at 0.035, the rest at 0.016
   expect(usd(/^metrics/)).toBeCloseTo(180 + 8_750 + 172.8, 6);
   expect(extraCosts(planned).find(({id}) => id === "metrics")?.month.plan).toBe(9_102.8);
-  expect(metricsCompared(planned, catalogs.aws)).toContain("and 9,103 on the managed service of AWS");
+  expect(metricsCompared(planned, catalogs.aws)).toContain("or $9,103/month with the AWS managed service");
   expect(metricsCompared(priced(input).planned, catalogs.aws)).toBeUndefined();
 });
 
@@ -168,8 +168,8 @@ test.each<[string, ScenarioInput, boolean, PriceBook?]>([
   ["a sum", {ownCosts: {licences: 2_000}}, false]
 ])("licences are said to be missing only where nothing was entered: %s", (_, input, isMissing, book) => {
   const {planned, cost} = priced({...vsphere, ...input}, book);
-  const isSaid = costHeadline(planned, catalog).includes("Licences are not entered");
-  expect([lacksLicences(cost), isSaid, withoutPrice(cost).includes("Licences")]).toEqual([
+  const isSaid = costHeadline(planned, catalog).includes("Licenses are not included");
+  expect([lacksLicences(cost), isSaid, withoutPrice(cost).includes("Licenses")]).toEqual([
     isMissing,
     isMissing,
     isMissing

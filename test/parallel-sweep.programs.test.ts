@@ -11,7 +11,10 @@ const parts = (...args: string[]) =>
 test("headroom sweep gives the same bytes on all cores as its parts on one each", {timeout: 240_000}, () => {
   const grid = ["--clusters", "1..2100", "--machines", "50,6000"]; // more clusters than machines: rows without a plan
   const whole = headroom("sweep", ...grid);
-  expect([whole.status, whole.stderr]).toEqual([0, ["headroom: 2,050 rows without a plan: see the column error"]]);
+  expect([whole.status, whole.stderr]).toEqual([
+    0,
+    ['headroom: 2,050 rows could not be planned. See the "error" column.']
+  ]);
   expect(whole.stdout === parts(...grid)).toBe(true);
   expect(whole.stdout.split("\r\n")).toHaveLength(4_202);
 });

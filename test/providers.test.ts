@@ -19,7 +19,7 @@ test("a provider is found by the words that people type, and a refusal names the
   const typed = {oci: "oci", Oracle: "oci", "Oracle Cloud": "oci", hcloud: "hetzner", PVE: "proxmox", other: "other"};
   for (const [word, value] of Object.entries(typed)) expect(parseField(fields.provider, word)).toEqual({value});
   expect(parseField(fields.provider, "kubevirt")).toEqual({
-    problem: expect.stringMatching(/hetzner, oci, in-memory, or other for any that is not listed, got "kubevirt"$/)
+    problem: expect.stringMatching(/hetzner, oci, in-memory, or other if yours is not listed, got "kubevirt"$/)
   });
 });
 
@@ -42,7 +42,7 @@ test("another provider is sized as vSphere is, priced as own hardware, and says 
   expect(bought(other)).not.toContain(undefined);
   expect(other?.notices.find(({code}) => code === "provider-not-counted")).toMatchObject({level: "warning"});
   const files = filesOf({provider: "other", clusters: 300});
-  expect(files.get("README.md")).toMatch(/^> These files leave out .* clusterctl init --infrastructure NAME/m);
+  expect(files.get("README.md")).toMatch(/^> These files omit .* clusterctl init --infrastructure NAME/m);
   expect(files.get("controllers/patch-controllers.sh")?.match(/^patch_manager \S+/gm)).toHaveLength(3);
   expect([...files.keys()].filter((path) => path.startsWith("cluster"))).toEqual([]);
 });
@@ -55,7 +55,9 @@ test("cluster-api-provider-hetzner#1331: a fleet that would never leave the 3,60
     {capacity: 3_600, status: "over"}
   ]);
   expect(callsOf(3)?.endsAt).toBeLessThanOrEqual(3_600 / 12 / 20); // each node is looked up every 5 minutes
-  expect(fleetOf(30).notices.find(({code}) => code === "quotas")?.message).toMatch(/3 with 3,600 API calls an hour/);
+  expect(fleetOf(30).notices.find(({code}) => code === "quotas")?.message).toMatch(
+    /3 are needed, with up to 3,600 API calls per hour/
+  );
 });
 
 test("karpenter-provider-hetzner#70: at 25 to 55 calls each, a project makes 65 to 144 nodes an hour", () => {

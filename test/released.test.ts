@@ -67,7 +67,7 @@ test("what version 3 wrote opens at the prices of its provider, also where it ho
     );
     for (const {input, readings = []} of [parseLink(link, catalog), parseStoredLink(link, catalog), ...files]) {
       expect(completeScenario(input, catalog).priceBook).toBe(provider);
-      expect(readings[0]).toMatchObject({input: {...file, priceBook: "onprem"}, take: "Plan with your own servers"});
+      expect(readings[0]).toMatchObject({input: {...file, priceBook: "onprem"}, take: "Use on-premises prices"});
     }
   }
 });

@@ -51,22 +51,22 @@ test("a row that a correction of the list is about names that correction", () =>
 /** What stands below an item of S001's plans, as bullets of its own, by the step that says it: a word of each bullet. */
 const below: Readonly<Record<string, readonly RegExp[]>> = {
   "small-1/alerts": [/etcd/, /controller|reconcile/i, /API/],
-  "medium-1/nodes": [/control-plane nodes/, /workers/],
+  "medium-1/nodes": [/control plane nodes/, /workers/],
   "medium-1/quota": [/quota/i, /compaction/],
   "medium-2/patches": [/QPS/, /burst/, /for clusters/, /for machines/, /sync period/, /requests and limits/],
-  "medium-3/watch": [/etcd below/, /reconcile p99 below 30 s/, /mutating calls/, /queues below 50/],
-  "large-1/sharding": [/shards/i, /several management clusters/],
-  "large-2/nodes": [/control-plane nodes/, /workers/],
-  "large-5/dashboards": [/State of all/, /use by shard/, /ten slowest reconciles/],
-  "xl-1/tool": [/Argo CD/, /Rancher Fleet/, /your own/],
-  "xl-3/regional": [/Provider endpoint/, /storage classes/, /networks/, /image registries/],
-  "xl-4/failover": [/management cluster lost/, /fleet controller lost/, /region cut off/],
-  "extreme-1/evaluate": [/Karmada/, /Open Cluster Management/, /your own/],
-  "extreme-1/hierarchy": [/Global/, /hubs/, /management clusters/],
-  "extreme-1/isolation": [/reach/, /share a fault/, /waves/],
-  "extreme-2/control-plane": [/federation controller/, /policies/, /view over everything/],
-  "extreme-4/ramp": [/500 clusters/, /1000/, /2000/],
-  "extreme-4/measure": [/change has reached every cluster/, /policy holds/, /reconcile p99/]
+  "medium-3/watch": [/etcd database size/, /reconcile p99 of 30 s/, /mutating request/, /queue depth of 50/],
+  "large-1/sharding": [/shards/i, /multiple management clusters/],
+  "large-2/nodes": [/control plane nodes/, /workers/],
+  "large-5/dashboards": [/status of your/, /usage per shard/, /10 slowest reconciles/],
+  "xl-1/tool": [/Argo CD/, /Rancher Fleet/, /custom tooling/],
+  "xl-3/regional": [/provider endpoint/, /storage classes/, /networks/, /image registries/],
+  "xl-4/failover": [/management cluster failure/, /fleet controller failure/, /isolated region/],
+  "extreme-1/evaluate": [/Karmada/, /Open Cluster Management/, /custom tooling/],
+  "extreme-1/hierarchy": [/global control plane/, /hubs/, /management clusters/],
+  "extreme-1/isolation": [/blast radius/, /fail together/, /waves/],
+  "extreme-2/control-plane": [/federation controller/, /policies/, /fleet-wide view/],
+  "extreme-4/ramp": [/Grow to 500/, /1000/, /2000/],
+  "extreme-4/measure": [/change takes to reach every cluster/, /policy takes to apply/, /reconcile p99/]
 };
 
 test("what stands below a step of S001 is in the text of the step", () => {
