@@ -10,7 +10,6 @@
   memo:
     title: Decision memo
     date: 2026-11-22
-    fleet: 60 workload clusters with 1,200 machines
     options:
       - letter: a
         name: ""
@@ -35,9 +34,9 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Reserve 44 vCPU, 176 GiB RAM and 1 TB of disk (covers growth to December 2029). Required today for 60 clusters"
+          - "Now: Reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2029). Required today for 60 clusters"
           - "By April 2027: Upgrade CAPX v1.10. CAPX v1.10 is incompatible with Cluster API v1.16, expected in April 2027"
-        survives: The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
+        redundancyGap: "Not N+1: if a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
         managedAfter:
           - site
         losses:
@@ -70,9 +69,9 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Reserve 88 vCPU, 352 GiB RAM and 2.1 TB of disk (covers growth to December 2029). Required today for 60 clusters"
+          - "Now: Reserve 88 vCPU, 352 GiB RAM and 2,040 GiB of disk (covers growth to December 2029). Required today for 60 clusters"
           - "By April 2027: Upgrade CAPX v1.10. CAPX v1.10 is incompatible with Cluster API v1.16, expected in April 2027"
-        survives: The management plane does not survive the failure of a region. The plan tolerates the failure of a zone or a management cluster.
+        redundancyGap: ""
         managedAfter:
           - site
           - management-cluster
@@ -83,20 +82,159 @@
         lasts: at 1,001 clusters
         next: Capacity exceeded
         obstacle: ""
-    unknowns:
+    selected: 0
+    fleet: 60 workload clusters with 1,200 machines
+    warnings:
+      - "Not N+1: if a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
+    openIssues:
+      - Reserve surge capacity for 120 machines on the hosts that run your workload clusters. A controller upgrade on management cluster mc1 can trigger a rollout in all of its workload clusters at once.
+      - CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.
+      - 1 price differs from the price book.
       - "Excluded costs: workload clusters; Prism Central VMs; backups of etcd and object storage; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage requests from queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; stored images, repositories and backups."
-    restsOn:
-      - "Price book: on-premises (prices as of undated)"
-      - "Price overrides: Server with two 48-core CPUs: $30,000"
-    recommendation: "Option A is selected: one management cluster, 3-year TCO $13,639. It has the lowest 3-year TCO. It has the fewest VMs. Sized for 60 workload clusters with 1,200 machines. The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone. Option B's 3-year TCO is $13,640 higher, and it also tolerates the failure of a management cluster."
+    assumptions:
+      - name: Fleet
+        assumptions:
+          - label: Workload clusters
+            value: "60"
+            isDefault: true
+          - label: Machines
+            value: 1,200
+            isDefault: true
+          - label: Platform
+            value: NKP Pro or Ultimate
+            isDefault: true
+      - name: Growth
+        assumptions:
+          - label: Growth
+            value: 20% per year
+            isDefault: true
+          - label: Start date
+            value: December 2026
+            isDefault: true
+          - label: Planning horizon
+            value: 36 months
+            isDefault: true
+          - label: Fleet in December 2029
+            value: 104 clusters, 2,080 machines
+            isDefault: true
+          - label: Hardware lead time
+            value: 3 months
+            isDefault: true
+          - label: Additional lead time
+            value: 0 days
+            isDefault: true
+      - name: Regions and isolation
+        assumptions:
+          - label: Regions
+            value: region-1
+            isDefault: true
+          - label: WAN connectivity
+            value: Reliable
+            isDefault: true
+      - name: Layout and sizing
+        assumptions:
+          - label: Fleet controller
+            value: No
+            isDefault: true
+          - label: Sizing method
+            value: Calculated
+            isDefault: true
+          - label: Headroom
+            value: 20%
+            isDefault: true
+      - name: Workload clusters
+        assumptions:
+          - label: Applications per workload cluster
+            value: "20"
+            isDefault: true
+          - label: Objects per application
+            value: "18"
+            isDefault: true
+          - label: Control plane machines per cluster
+            value: "3"
+            isDefault: true
+          - label: MachineDeployments per cluster
+            value: "1"
+            isDefault: true
+          - label: Workers managed by
+            value: MachineDeployments
+            isDefault: true
+          - label: ClusterResourceSet data per cluster
+            value: 0 kB
+            isDefault: true
+      - name: Software
+        assumptions:
+          - label: Infrastructure provider
+            value: Nutanix
+            isDefault: true
+          - label: Provider version
+            value: Newest
+            isDefault: true
+          - label: Cluster API version
+            value: v1.13
+            isDefault: true
+          - label: Sync period
+            value: 10 min
+            isDefault: true
+      - name: Management nodes
+        assumptions:
+          - label: RTT between etcd members
+            value: 1 ms
+            isDefault: true
+      - name: Metrics
+        assumptions:
+          - label: Scrape interval
+            value: 30 s
+            isDefault: true
+          - label: Prometheus retention
+            value: 15 days
+            isDefault: true
+          - label: Object storage retention
+            value: 365 days
+            isDefault: true
+          - label: Thanos resolutions
+            value: "3"
+            isDefault: true
+          - label: Centralized metrics (Thanos)
+            value: No
+            isDefault: true
+          - label: Series churn factor
+            value: "1"
+            isDefault: true
+      - name: Upgrades and recovery
+        assumptions:
+          - label: Upgrade window
+            value: 8 h
+            isDefault: true
+          - label: Detection and response time
+            value: 30 min
+            isDefault: true
+      - name: Hosts and prices
+        assumptions:
+          - label: Price book
+            value: On-premises
+            isDefault: true
+          - label: Hosts
+            value: Existing hosts
+            isDefault: true
+          - label: Procurement cycle
+            value: 12 months
+            isDefault: true
+          - label: Price overrides
+            value: onprem/server-usd:30000
+            isDefault: false
+    prices:
+      - "Price book: on-premises, with Headroom's default prices as of undated."
+      - "Price overrides: Server with two 48-core CPUs: $30,000."
+    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,639. It is sized for 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. It has the fewest VMs. Option B's 3-year TCO is $13,640 higher, and it also tolerates the failure of a management cluster."
   failure:
     - The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
     - No impact
     - 60 clusters unmanaged, RTO 75 min; restore from backup
     - 60 clusters down; restore from backup
   layouts:
-    - One management cluster is enough for 60 clusters. If region-1 fails, 60 workload clusters go down.
-    - This is the lowest-cost viable layout, with a TCO of $13,639 through December 2029.
+    - If the region fails, 60 workload clusters go down.
+    - This is the lowest-cost viable layout, with a 3-year TCO of $13,639.
   rollout: Creating 60 clusters takes 2 h. The bottleneck is machine provisioning, followed by control plane CPU (18 min) and API rate limiting in Cluster API v1.13 (15 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines.
   steps:
     - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 4 workers. Total: 7 nodes, 44 vCPU and 176 GiB RAM."
@@ -187,7 +325,6 @@
   memo:
     title: Decision memo
     date: 2026-11-22
-    fleet: 700 workload clusters with 14,000 machines in 2 regions
     options:
       - letter: a
         name: ""
@@ -218,7 +355,7 @@
           - "By April 2027: Upgrade CAPA v2.13. CAPA v2.13 is incompatible with Cluster API v1.16, expected in April 2027"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027 (capacity: 772 clusters)"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029 (capacity: 1,026 clusters)"
-        survives: Recovering from the failure of a management cluster requires more hardware. The plan tolerates the failure of a zone or a region.
+        redundancyGap: "Not N+1: if a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters."
         managedAfter:
           - site
           - management-cluster
@@ -261,7 +398,7 @@
           - "By April 2027: Upgrade CAPA v2.13. CAPA v2.13 is incompatible with Cluster API v1.16, expected in April 2027"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027 (capacity: 772 clusters)"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029 (capacity: 1,027 clusters)"
-        survives: The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
+        redundancyGap: "Not N+1: if a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
         managedAfter:
           - site
         losses:
@@ -300,7 +437,7 @@
           - "By April 2027: Upgrade CAPA v2.13. CAPA v2.13 is incompatible with Cluster API v1.16, expected in April 2027"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027 (capacity: 772 clusters)"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029 (capacity: 1,026 clusters)"
-        survives: The management plane does not survive the failure of a region. Recovering from the failure of a management cluster requires more hardware. The plan tolerates the failure of a zone.
+        redundancyGap: "Not N+1: if a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters."
         managedAfter:
           - site
           - management-cluster
@@ -311,16 +448,157 @@
         lasts: at 1,382 clusters
         next: Next management cluster
         obstacle: ""
-    unknowns:
-      - Some regions are managed remotely. This layout manages the whole fleet from us-east-1, so eu-west-1 has no management cluster. (B and C)
-      - Up to 11% of the cost is based on estimated prices.
-      - "Cost difference if option A uses a managed control plane (EKS): −$761/month."
+    selected: 0
+    fleet: 700 workload clusters with 14,000 machines in 2 regions
+    warnings:
+      - "Not N+1: if a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters."
+    openIssues:
+      - Monitor Argo CD application controller memory as you add clusters. The BOM allows 45.1 GiB for Argo CD per management cluster, but users have reported up to 271 GiB. Usage depends on how much it caches per workload cluster, which is not modeled.
+      - Apply this plan's memory limits to Kyverno. The BOM allows 0.48 GiB for Kyverno per management cluster. With policies that match all objects, it uses up to 0.97 GiB, which exceeds the limit in its Helm chart.
+      - Argo CD needs about 32 min to sync all applications. To reduce this to 7.7 min, raise its API rate limit with ARGOCD_K8S_CLIENT_QPS=200 and ARGOCD_K8S_CLIENT_BURST=400.
+      - The AWS provider has not been benchmarked. The plan includes its objects, but their sizes and the provider's polling rate have not been measured. Controller CPU and memory are scaled from Metal3 by object count.
+      - Regional prices have different dates (2024-08-09; 2026-07-20). This may explain part of the cost difference between regions.
+      - 11% of the cost is based on estimated prices.
+      - A managed control plane (EKS) would change the cost by −$761/month.
       - "Excluded costs: workload clusters; backups of etcd and object storage; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage requests from queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; stored images, repositories and backups."
-    restsOn:
-      - "Price book: AWS (us-east-1 and eu-west-1), on demand (prices as of 2024-07-01 to 2026-07-20, some undated)"
-      - "Price book: AWS (us-east-1), on demand (prices as of 2024-07-01 to 2026-07-20, some undated)"
-      - "Infrastructure provider: AWS"
-    recommendation: "Option A is selected: 2 management clusters in 2 regions, 3-year TCO $155,800. Sized for 700 workload clusters with 14,000 machines in 2 regions. Recovering from the failure of a management cluster requires more hardware. The plan tolerates the failure of a zone or a region. Option B's 3-year TCO is $1,503 lower, but it does not tolerate the failure of a management cluster or a region. Option C's 3-year TCO is $7,647 lower, but it does not tolerate the failure of a region."
+    assumptions:
+      - name: Fleet
+        assumptions:
+          - label: Workload clusters
+            value: "700"
+            isDefault: false
+          - label: Machines
+            value: 14,000
+            isDefault: true
+          - label: Platform
+            value: GitOps with Argo CD
+            isDefault: true
+      - name: Growth
+        assumptions:
+          - label: Growth
+            value: 20% per year
+            isDefault: true
+          - label: Start date
+            value: December 2026
+            isDefault: true
+          - label: Planning horizon
+            value: 36 months
+            isDefault: true
+          - label: Fleet in December 2029
+            value: 1,210 clusters, 24,200 machines
+            isDefault: true
+      - name: Regions and isolation
+        assumptions:
+          - label: Regions
+            value: us-east-1, eu-west-1
+            isDefault: false
+          - label: Cross-region management
+            value: Yes
+            isDefault: true
+          - label: WAN connectivity
+            value: Reliable
+            isDefault: true
+      - name: Layout and sizing
+        assumptions:
+          - label: Layout
+            value: Regional
+            isDefault: false
+          - label: Fleet controller
+            value: No
+            isDefault: true
+          - label: Sizing method
+            value: Calculated
+            isDefault: true
+          - label: Headroom
+            value: 20%
+            isDefault: true
+      - name: Workload clusters
+        assumptions:
+          - label: Applications per workload cluster
+            value: "20"
+            isDefault: true
+          - label: Objects per application
+            value: "18"
+            isDefault: true
+          - label: Control plane machines per cluster
+            value: "3"
+            isDefault: true
+          - label: MachineDeployments per cluster
+            value: "1"
+            isDefault: true
+          - label: Workers managed by
+            value: MachineDeployments
+            isDefault: true
+          - label: ClusterResourceSet data per cluster
+            value: 0 kB
+            isDefault: true
+      - name: Software
+        assumptions:
+          - label: Infrastructure provider
+            value: AWS
+            isDefault: false
+          - label: Provider version
+            value: Newest
+            isDefault: true
+          - label: Cluster API version
+            value: v1.13
+            isDefault: true
+          - label: Sync period
+            value: 10 min
+            isDefault: true
+      - name: Management nodes
+        assumptions:
+          - label: RTT between etcd members
+            value: 1 ms
+            isDefault: true
+      - name: Metrics
+        assumptions:
+          - label: Scrape interval
+            value: 30 s
+            isDefault: true
+          - label: Prometheus retention
+            value: 15 days
+            isDefault: true
+          - label: Object storage retention
+            value: 365 days
+            isDefault: true
+          - label: Thanos resolutions
+            value: "3"
+            isDefault: true
+          - label: Centralized metrics (Thanos)
+            value: No
+            isDefault: true
+          - label: Series churn factor
+            value: "1"
+            isDefault: true
+      - name: Upgrades and recovery
+        assumptions:
+          - label: Upgrade window
+            value: 8 h
+            isDefault: true
+          - label: Detection and response time
+            value: 30 min
+            isDefault: true
+      - name: Hosts and prices
+        assumptions:
+          - label: Price book
+            value: AWS
+            isDefault: true
+          - label: Commitment
+            value: On-demand
+            isDefault: true
+          - label: CPU architecture
+            value: x86
+            isDefault: true
+          - label: Managed control planes
+            value: No
+            isDefault: true
+          - label: Cloud discount
+            value: 0%
+            isDefault: true
+    prices:
+      - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices as of 2024-07-01 to 2026-07-20, some undated."
+    recommendation: "Option A is selected: 2 management clusters in 2 regions, with a 3-year TCO of $155,800. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option B's 3-year TCO is $1,503 lower, but it does not tolerate the failure of a management cluster or a region. Option C's 3-year TCO is $7,647 lower, but it does not tolerate the failure of a region."
   failure:
     - Recovering from the failure of a management cluster requires more hardware. The plan tolerates the failure of a zone or a region.
     - No impact
@@ -328,8 +606,8 @@
     - 350 clusters down; other clusters stay managed
     - 350 clusters down; other clusters stay managed
   layouts:
-    - This plan has 2 management clusters in 2 regions. If us-east-1 fails, 350 workload clusters go down.
-    - This layout has a TCO of $155,800 through December 2029. With 2 management clusters in 1 region, the TCO would be $148,153, and a region failure would affect 100% of the clusters instead of 50%.
+    - If us-east-1 fails, 350 workload clusters go down.
+    - This layout has a 3-year TCO of $155,800. The Centralized layout would cost $148,153, and a region failure would affect 100% of the clusters instead of 50%.
   rollout: "Creating 700 clusters takes 6.8 h. This estimate is based on the largest management cluster, which manages 350 of them. The bottleneck is machine provisioning, followed by control plane CPU (1.5 h) and API rate limiting in Cluster API v1.13 (88 min). To fit the 8-hour upgrade window, upgrade 350 clusters at a time, with 700 surge machines. This assumes that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
   steps:
     - This plan has 2 management clusters in us-east-1 and eu-west-1. The largest manages 350 clusters and 7,000 machines.
@@ -410,7 +688,6 @@
   memo:
     title: Decision memo
     date: 2026-11-22
-    fleet: 150 workload clusters with 900 machines
     options:
       - letter: a
         name: ""
@@ -473,7 +750,7 @@
           - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029 (capacity: 249 clusters)"
           - "By November 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2029 (capacity: 251 clusters)"
           - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029 (capacity: 256 clusters)"
-        survives: The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
+        redundancyGap: "Not N+1: if a management cluster fails, 150 hosted control planes go down with it and must be restored from backups."
         managedAfter:
           - site
         losses:
@@ -541,7 +818,7 @@
           - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029 (capacity: 250 clusters)"
           - "By November 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2029 (capacity: 251 clusters)"
           - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029 (capacity: 256 clusters)"
-        survives: The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
+        redundancyGap: "Not N+1: if a management cluster fails, 75 hosted control planes go down with it and must be restored from backups."
         managedAfter:
           - site
         losses:
@@ -551,27 +828,167 @@
         lasts: at 2,001 clusters
         next: Capacity exceeded
         obstacle: ""
-    unknowns:
-      - Hosted control planes require 72 dedicated nodes. The node count is driven by cores. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory. (A)
-      - Upgrading all hosted control planes at once starts 2,925 surge pods. The planned nodes can absorb this surge for all 150 control planes on a management cluster. (A)
-      - Hosted control planes require 74 dedicated nodes. The node count is driven by cores. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory. (B)
-      - The plan has 1 more warning.
-      - Up to 8.3% of the cost is based on estimated prices.
-      - "Cost difference if option A uses a managed control plane (AKS): −$417/month."
+    selected: 0
+    fleet: 150 workload clusters with 900 machines
+    warnings:
+      - "Not N+1: if a management cluster fails, 150 hosted control planes go down with it and must be restored from backups."
+    openIssues:
+      - Hosted control planes require 72 dedicated nodes. The node count is driven by cores. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
+      - Upgrading all hosted control planes at once starts 2,925 surge pods. The planned nodes can absorb this surge for all 150 control planes on a management cluster.
+      - Monitor Argo CD application controller memory as you add clusters. The BOM allows 21.1 GiB for Argo CD per management cluster, but users have reported up to 127 GiB. Usage depends on how much it caches per workload cluster, which is not modeled.
+      - Run a current cert-manager version with this plan's memory limits. The BOM allows 0.4 GiB for cert-manager per management cluster. Versions that cache entire Secrets use up to 1.42 GiB.
+      - Apply this plan's memory limits to Kyverno. The BOM allows 0.45 GiB for Kyverno per management cluster. With policies that match all objects, it uses up to 0.85 GiB, which exceeds the limit in its Helm chart.
+      - Argo CD needs about 14 min to sync all applications. To reduce this to 3.3 min, raise its API rate limit with ARGOCD_K8S_CLIENT_QPS=200 and ARGOCD_K8S_CLIENT_BURST=400.
+      - The Azure provider has not been benchmarked. The plan includes its objects, but their sizes and the provider's polling rate have not been measured. Controller CPU and memory are scaled from Metal3 by object count.
+      - The HyperShift operator reconciles 10 clusters at a time. Its reconciliation time is not included in the provisioning estimate.
+      - Choose a price region for region-1. Until you do, the plan uses prices from eastus2 (Virginia).
+      - Measure p99 fsync latency before you rely on these disks. The provider does not publish write latency for the disks selected for mc1-control-plane and mc1-platform.
+      - 8.3% of the cost is based on estimated prices.
+      - A managed control plane (AKS) would change the cost by −$417/month.
       - "Excluded costs: workload clusters; backups of etcd and object storage; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage requests from queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; stored images, repositories and backups."
-    restsOn:
-      - "Price book: Azure (eastus2), on demand (prices as of 2023-08 to 2026-06-18, some undated)"
-      - "Control plane type: Hosted (HyperShift)"
-      - "Infrastructure provider: Azure"
-    recommendation: "Option A is selected: one management cluster, 3-year TCO $2,164,816. It has the lowest 3-year TCO. It has the fewest VMs. Sized for 150 workload clusters with 900 machines. The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone. Option B's 3-year TCO is $83,780 higher."
+    assumptions:
+      - name: Fleet
+        assumptions:
+          - label: Workload clusters
+            value: "150"
+            isDefault: false
+          - label: Machines
+            value: "900"
+            isDefault: false
+          - label: Platform
+            value: GitOps with Argo CD
+            isDefault: true
+      - name: Growth
+        assumptions:
+          - label: Growth
+            value: 20% per year
+            isDefault: true
+          - label: Start date
+            value: December 2026
+            isDefault: true
+          - label: Planning horizon
+            value: 36 months
+            isDefault: true
+          - label: Fleet in December 2029
+            value: 259 clusters, 1,554 machines
+            isDefault: true
+      - name: Regions and isolation
+        assumptions:
+          - label: Regions
+            value: region-1
+            isDefault: true
+          - label: WAN connectivity
+            value: Reliable
+            isDefault: true
+      - name: Layout and sizing
+        assumptions:
+          - label: Fleet controller
+            value: No
+            isDefault: true
+          - label: Sizing method
+            value: Calculated
+            isDefault: true
+          - label: Headroom
+            value: 20%
+            isDefault: true
+      - name: Workload clusters
+        assumptions:
+          - label: Applications per workload cluster
+            value: "20"
+            isDefault: true
+          - label: Objects per application
+            value: "18"
+            isDefault: true
+          - label: Control plane machines per cluster
+            value: "0"
+            isDefault: true
+          - label: Control plane type
+            value: Hosted (HyperShift)
+            isDefault: false
+          - label: MachineDeployments per cluster
+            value: "1"
+            isDefault: true
+          - label: Workers managed by
+            value: MachineDeployments
+            isDefault: true
+          - label: ClusterResourceSet data per cluster
+            value: 0 kB
+            isDefault: true
+      - name: Software
+        assumptions:
+          - label: Infrastructure provider
+            value: Azure
+            isDefault: false
+          - label: Provider version
+            value: Newest
+            isDefault: true
+          - label: Cluster API version
+            value: v1.13
+            isDefault: true
+          - label: Sync period
+            value: 10 min
+            isDefault: true
+      - name: Management nodes
+        assumptions:
+          - label: RTT between etcd members
+            value: 1 ms
+            isDefault: true
+      - name: Metrics
+        assumptions:
+          - label: Scrape interval
+            value: 30 s
+            isDefault: true
+          - label: Prometheus retention
+            value: 15 days
+            isDefault: true
+          - label: Object storage retention
+            value: 365 days
+            isDefault: true
+          - label: Thanos resolutions
+            value: "3"
+            isDefault: true
+          - label: Centralized metrics (Thanos)
+            value: No
+            isDefault: true
+          - label: Series churn factor
+            value: "1"
+            isDefault: true
+      - name: Upgrades and recovery
+        assumptions:
+          - label: Upgrade window
+            value: 8 h
+            isDefault: true
+          - label: Detection and response time
+            value: 30 min
+            isDefault: true
+      - name: Hosts and prices
+        assumptions:
+          - label: Price book
+            value: Azure
+            isDefault: true
+          - label: Commitment
+            value: On-demand
+            isDefault: true
+          - label: CPU architecture
+            value: x86
+            isDefault: true
+          - label: Managed control planes
+            value: No
+            isDefault: true
+          - label: Cloud discount
+            value: 0%
+            isDefault: true
+    prices:
+      - "Price book: Azure (eastus2), on demand, with Headroom's default prices as of 2023-08 to 2026-06-18, some undated."
+    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,164,816. It is sized for 150 workload clusters with 900 machines. It has the lowest 3-year TCO. It has the fewest VMs. Option B's 3-year TCO is $83,780 higher."
   failure:
     - The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
     - No impact
     - 150 clusters down; restore from backup
     - 150 clusters down; restore from backup
   layouts:
-    - One management cluster is enough for 150 clusters. If region-1 fails, 150 workload clusters go down.
-    - This is the lowest-cost viable layout, with a TCO of $2,164,816 through December 2029.
+    - If the region fails, 150 workload clusters go down.
+    - This is the lowest-cost viable layout, with a 3-year TCO of $2,164,816.
   rollout: "Creating 150 clusters takes 3 h. The bottleneck is machine provisioning, followed by control plane CPU (18 min) and controller throughput as benchmarked by Metal3 (14 min). To fit the 8-hour upgrade window, upgrade 22 clusters at a time, with 22 surge machines. This assumes that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
   steps:
     - This plan has 1 management cluster and 1 shard per management cluster. Each shard requires its own set of controllers in a separate namespace. CAPX cannot be sharded.

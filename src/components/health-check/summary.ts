@@ -2,9 +2,9 @@
 
 import {sum} from "d3-array";
 import {factsOf} from "../../lib/catalog/vocabulary.js";
-import {dayText} from "../../lib/growth/dates.js";
 import type {FieldKey} from "../../lib/scenario/fields.js";
 import {convertAmounts} from "../../lib/text/currency.js";
+import {dayText} from "../../lib/text/dates.js";
 import {formatCount, formatNumber, sentences} from "../../lib/text/format.js";
 import {button, type Child, deferred, el} from "../dom.js";
 import {editField} from "../scenario.js";

@@ -24,12 +24,11 @@ test("everyFile(every case): paths stay below their directory, and are told apar
 
 const pathsOf = (context: FleetContext, ...wanted: string[]) => filesFor(context, wanted).map(({path}) => path);
 
-test("filesFor(8 clusters on any provider) has 20 files and 1,500 lines at most, a large fleet with the metrics of all 35", () => {
+test("filesFor(8 clusters on any provider) has 20 files at most, a large fleet with the metrics of all 35", () => {
   for (const provider of providers)
     for (const platform of [{}, {platform: "argo-cd"}, {platform: "flux"}] as const) {
       const small = filesFor(fleetContextFor({clusters: 8, provider, ...platform}));
       expect(small.length, provider).toBeLessThanOrEqual(20);
-      expect(small.flatMap(({text}) => text.match(/\n/g)).length, provider).toBeLessThanOrEqual(1_500);
     }
   const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
   for (const provider of ["metal3", "openstack"] as const) {

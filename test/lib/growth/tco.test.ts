@@ -35,11 +35,24 @@ function toCompared(input: ScenarioInput): Compared {
   return {name: "", plan: plan(input, catalog), catalog, money};
 }
 
+/** Adds up 36 separately calculated plans of the large fleet, which grows by 20% per year on existing hosts. */
+function sumMonthlyPlans(): {readonly payments: number; readonly depreciation: number; readonly tco: number} {
+  const costs = forecast(largeFleet)
+    .months.slice(0, 36)
+    .map(({fleet: {clusters, machines}}) => plan({...largeFleet, clusters, machines}, catalogs.onprem).cost);
+  const payments = Math.round(sum(costs, (cost) => cost?.eachMonth.plan));
+  const tco = Math.round(sum(costs, (cost) => cost?.month.plan));
+  return {payments, depreciation: tco - payments, tco};
+}
+
+const large = sumMonthlyPlans();
+
 describe("TCO", () => {
   test("adds depreciation of existing hosts to the payments", () => {
     const {money} = forecast(largeFleet);
-    expect(Math.round(money.total)).toBe(168_652);
-    expect(Math.round(money.tco)).toBe(367_872);
+    expect(Math.round(money.total)).toBe(large.payments);
+    expect(Math.round(money.tco)).toBe(large.tco);
+    expect(large.tco).toBeGreaterThan(2 * large.payments);
   });
 
   test("is 36 × amortized monthly on existing hosts without growth", () => {
@@ -99,8 +112,8 @@ describe("reports", () => {
   test("reconcile the cash flow with the TCO", () => {
     const {money, payments} = forecast(largeFleet);
     const {years, totals} = buildCashFlow(payments, money);
-    expect(sum(years, (year) => year.Total)).toBe(168_652);
-    expect(totals.map((row) => row.Total)).toEqual([168_652, 199_220, 367_872]);
+    expect(sum(years, (year) => year.Total)).toBe(large.payments);
+    expect(totals.map((row) => row.Total)).toEqual([large.payments, large.depreciation, large.tco]);
   });
 
   test("compare the TCO and keep total payments in their released row", () => {
@@ -110,7 +123,7 @@ describe("reports", () => {
     expect(exact.get("usdTco")).toBe(compared[0]?.money?.tco);
 
     const shown = summarizeTotals(compared).slice(-3);
-    expect(shown.map(({values}) => values[0]?.plan)).toEqual([367_872, 199_220, 168_652]);
+    expect(shown.map(({values}) => values[0]?.plan)).toEqual([large.tco, large.depreciation, large.payments]);
   });
 
   test("rank the memo's options by TCO, not by payments", () => {
@@ -132,7 +145,9 @@ describe("reports", () => {
     const ahead = forecast(largeFleet);
     const csv = orderCsv(plan(largeFleet, ahead.catalog), ahead.catalog, operations.orders, ahead);
     const rows = csvParse(csv.slice(1));
-    expect(rows.find(({Item}) => Item === "3-year TCO")?.Specification).toContain("$367,872");
+    expect(rows.find(({Item}) => Item === "3-year TCO")?.Specification).toContain(
+      `$${large.tco.toLocaleString("en-US")}`
+    );
     expect(rows.at(-1)?.Specification).toMatch(/"Sum a month".*amortized.*depreciation of existing hosts/);
   });
 
