@@ -1,13 +1,32 @@
-// Takes the picture of the README from the site: `npm run screenshot`, which builds it before.
+/** Takes the screenshots for the README and the user guide. Run it with `npm run screenshot`, which builds the site first. */
 
 import {VERSION} from "../src/lib/scenario/released.js";
 import {launchBrowser, serveSite} from "./browser.js";
 
+const TIMEOUT_MS = 120_000;
+
+const screenshots = [
+  {
+    path: "docs/home.png",
+    address: `?clusters=60&to=200&by=2028-12&centraliseMetrics=true&free=vcpu:64,memoryGiB:256&v=${VERSION}`
+  },
+  {path: "docs/scale-map.png", address: "pages/scale.html"}
+];
+
 const site = await serveSite();
 const browser = await launchBrowser();
-const page = await browser.newPage({viewport: {width: 1440, height: 900}});
-await page.goto(`${site}?clusters=60&to=200&by=2028-12&centraliseMetrics=true&free=vcpu:64,memoryGiB:256&v=${VERSION}`);
-await page.locator("figure.chart svg").waitFor();
-await page.getByText(/^Budget/).waitFor();
-await page.screenshot({path: "docs/home.png"});
-process.exit(); // with the server and the browser
+
+for (const {path, address} of screenshots) {
+  const page = await browser.newPage({viewport: {width: 1440, height: 900}});
+  page.setDefaultTimeout(TIMEOUT_MS);
+  await page.goto(site + address);
+
+  // Wait for a chart first, because nothing is marked as busy until the page's code runs.
+  await page.locator("figure.chart svg").first().waitFor();
+  await page.locator("[aria-busy=true], observablehq-loading").first().waitFor({state: "detached"});
+
+  await page.screenshot({path});
+  await page.close();
+}
+
+process.exit(); // This also stops the server and the browser.
