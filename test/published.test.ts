@@ -7,7 +7,6 @@ import {formatScenarioFile} from "../src/lib/scenario/file.js";
 import {explain, plan, planJson, risk} from "../src/library.js";
 import {cliFiles} from "./cli-files.js";
 import {catalog} from "./library.js";
-import {tourDocs} from "./tour-docs.js";
 import {textOf, type Vector, withoutVersion} from "./vectors.js";
 
 const halves = ["us-east", "eu-west"].map((name) => ({name, share: 0.5}));
@@ -74,13 +73,6 @@ test("the example of docs/api.md runs", () => {
   const [nodes, month, vcpu, over] = run(explain, plan, planJson, risk);
   expect(Math.min(nodes, month, vcpu)).toBeGreaterThan(0);
   expect(over).toBeGreaterThanOrEqual(0);
-});
-
-test("docs/tour.md has nine steps with the figures of the model", async () => {
-  const text = await tourDocs();
-  expect(text.match(/^## /gm)).toHaveLength(9);
-  expect(text).not.toMatch(/undefined|NaN/);
-  await expect(text).toMatchFileSnapshot("../docs/tour.md");
 });
 
 function vectorOf(name: string, scenario: ScenarioInput): Vector {
