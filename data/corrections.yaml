@@ -92,9 +92,8 @@
   section: "Tier: Extreme, Resource Summary for Extreme Tier"
   stated: "About 4,000-7,500 vCPU in total."
   used: >-
-    The summary rows add up to 3,808-7,424 vCPU, shown for comparison. Guide sizing instead sizes each management
-    cluster for its own load, using the XL regional rows at or above 167 clusters or 3,333 machines (see
-    extreme-unit-low-bound-only).
+    The summary rows add up to 3,808-7,424 vCPU, shown for comparison. Headroom sizes each management cluster
+    separately, and applies the guide's XL sizes to any that has at least 167 clusters or 3,333 machines.
   evidence: >-
     Low: 48 + 96 + 3,520 + 144 = 3,808. High: 48 + 96 + 7,040 + 240 = 7,424. The stated minimum is 5% higher than
     the sum of the rows.
@@ -108,8 +107,8 @@
   section: "Tier: Extreme, Resource Summary for Extreme Tier"
   stated: "15-30 TB of RAM in total."
   used: >-
-    The summary rows add up to 14.96-29.2 TB, shown for comparison. Guide sizing instead sizes each management
-    cluster for its own load.
+    The summary rows add up to 14.96-29.2 TB, shown for comparison. Headroom sizes each management cluster
+    separately.
   evidence: "Low: 0.192 + 0.384 + 14 + 0.384 = 14.96 TB. High: 0.192 + 0.384 + 28 + 0.640 = 29.216 TB."
   evidenceSources: [S001]
   matters: "bill#stated"
@@ -121,8 +120,8 @@
   section: "Tier: Extreme, Resource Summary for Extreme Tier"
   stated: "100-200 TB of storage in total."
   used: >-
-    The summary rows add up to 105.6-195.6 TB, shown for comparison. Guide sizing instead sizes each management
-    cluster for its own load.
+    The summary rows add up to 105.6-195.6 TB, shown for comparison. Headroom sizes each management cluster
+    separately.
   evidence: >-
     Low: 0.6 + 10 + 80 + 15 = 105.6 TB. High: 0.6 + 10 + 160 + 25 = 195.6 TB. Both assume 8 TB per management
     cluster, although the regional minimums add up to only 7.25 TB.

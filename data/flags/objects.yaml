@@ -484,7 +484,7 @@
     - {component: kube-state-metrics, name: groupVersionKind.version, value: ((version)), why: The latest API version that Cluster API ((capi)) serves, source: capi}
 - id: planned/scale-test
   objects:
-    - {component: scale-test, name: Timeout per cluster, value: ((timeout)), why: "((value)) × (((start)) + ((batch))) minutes, rounded up to a multiple of ((step)). Based on the machine startup time plus the time to create the slowest rollout batch. ((why))", source: ((source))}
+    - {component: scale-test, name: Timeout per cluster, value: ((timeout)), why: "((value))× the sum of the machine startup time (((start)) min) and the time to create the slowest batch (((batch)) min), rounded up to a multiple of ((step)) min. ((why))", source: ((source))}
 - id: planned/phase
   objects:
     - {component: scale-test, name: "Clusters per batch (phase: ((id)))", value: ((size)), why: "Used until the fleet reaches ((clusters)). This phase takes ((hours)) h", source: S001, explain: rollout.batches.phases.((id)).size}

@@ -76,8 +76,8 @@
   cause: The database holds many objects, large objects, Events or free pages that only defragmentation reclaims.
   fix: >-
     Compaction already runs every 5 minutes and does not shrink the file. Defragment one member at a time, keep large
-    ConfigMaps out of ClusterResourceSets and move Events to a separate etcd cluster. Raise the quota to at most 8
-    GiB. If that is not enough, split the fleet.
+    ConfigMaps out of ClusterResourceSets and move Events to a separate etcd cluster. If the quota is below 8 GiB,
+    raise it to 8 GiB. If that is not enough, split the fleet.
   look: etcd-quota-share etcd-size objects
   source: S000
   section: Quick Troubleshooting Guide
@@ -117,7 +117,7 @@
   cause: >-
     The installed version does not support the flag. Examples are --cluster-concurrency on CABPK v1.13.0 and later,
     and most of the CAPX flags in the scaling guides.
-  fix: Remove the flag. The corrections to the guides list the flags that each version supports.
+  fix: Remove the flag. To find other unsupported flags, run headroom config --check on the manifest.
   look: ""
   source: S000
   section: Controller Tuning Fixes
@@ -141,7 +141,7 @@
     token and has no Service.
   fix: >-
     Configure kube-state-metrics for Cluster API resources, and grant it read access to them. Add a Prometheus monitor
-    that scrapes the controllers with a token. The Deploy page generates these files.
+    that scrapes the controllers with a token. The generated files include both.
   look: clusters reconcile-rate
   source: S000
   section: Prometheus ServiceMonitors
@@ -175,7 +175,7 @@
   cause: Clients stay connected to the first API server that they reach.
   fix: >-
     If the API servers are behind a load balancer, set --goaway-chance=0.001. In Metal3's scaling experiments, the
-    load on three API servers was uneven: 3.6, 1.9 and 1.0 cores.
+    load on three API servers was uneven: 3.6, 1.9 and 0.95 cores.
   look: api-rate
   source: S003
   section: Resource usage in the management cluster

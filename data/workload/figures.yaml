@@ -63,7 +63,7 @@
     {nodes}[cluster.nodes] × {memory per node}[set:memory] × {allocatable share in %}[range:quota-share] / 100
     / {namespaces}[cluster.namespaces]
 
-# API servers and etcd. Sources: the orchestration scaling notes, and etcd's watch benchmark and hardware classes.
+# API servers and etcd. Sources: the unofficial Scaling Considerations notes, and etcd's watch benchmark and hardware classes.
 - id: controlPlane.requests
   field: requests
   formula: "{nodes}[cluster.nodes] × {requests per node}[value:requests-per-node]"
@@ -179,7 +179,7 @@
   unit: min
   formula: "{pods}[cluster.pods] / ({pods per second}[inverse:scheduler.throughput] × 60)"
 
-# Node scaling times, with batch sizes from the orchestration scaling notes and from the Cluster Autoscaler defaults.
+# Node scaling times, with batch sizes from the unofficial Scaling Considerations notes and from the Cluster Autoscaler defaults.
 # Batches run in sequence after an initial delay. The time is zero if no nodes change.
 - id: pending
   label: Pod pending time
@@ -262,7 +262,7 @@
     32 − min({maximum host bits}[value:service-range-bits], ceil(log2({services}[cluster.services]
     + {reserved addresses}[value:reserved-addresses])))
 
-# CoreDNS replicas according to the orchestration scaling notes, the CoreDNS benchmark and proportional autoscaling.
+# CoreDNS replicas according to the unofficial Scaling Considerations notes, the CoreDNS benchmark and proportional autoscaling.
 - id: dns.queries
   field: dnsQueries
   formula: "{pods}[cluster.pods] × {queries per pod}[value:dns-queries-per-pod]"
@@ -297,7 +297,7 @@
     ({pods}[cluster.pods] + {services}[cluster.services]) × {MB per object}[value:dns-memory-per-object]
     + {baseline MB}[value:dns-memory-base]
 
-# Network policies. The default ratio of pods to policies comes from the orchestration scaling notes.
+# Network policies. The default ratio of pods to policies comes from the unofficial Scaling Considerations notes.
 - id: policies.policies
   field: policies
   formula: ceil({pods}[cluster.pods] / {pods per policy}[value:pods-per-policy])
@@ -374,7 +374,7 @@
   unit: replicas
   formula: min({maxReplicas}[set:hpaMax], max({minReplicas}[set:hpaMin], {desired replicas}[hpa.wanted]))
 - id: hpa.minutes # Scales up by a factor per minute, or down by a percentage per minute after the window.
-  label: Scaling time (policy from the orchestration scaling notes)
+  label: Scaling time (policy from the unofficial Scaling Considerations notes)
   unit: min
   formula: >-
     {desired replicas}[hpa.desired] > {current replicas}[set:hpaReplicas] ? ceil(ln({desired replicas}

@@ -1,5 +1,6 @@
-# Alertmanager routing, with example webhook receivers. The heartbeat is sent every 5 minutes. Substitute the webhook
-# URLs with envsubst when you apply this file. The URLs are secrets, so commit only the unfilled template.
+# Alertmanager routing, with example webhook receivers. A heartbeat (Watchdog) alert is sent every 5 minutes.
+# Substitute the webhook URLs with envsubst when you apply this file. The URLs are secrets, so commit the template, not
+# the rendered file.
 
 # Alerts are grouped per cluster, not per machine. The heartbeat goes to a dead man's switch every 5 minutes.
 # Alertmanager evaluates a group once per interval and resends alerts that are older than `repeat_interval`. The fifth

@@ -1,5 +1,5 @@
 # Credentials for ((deployment)), for installations with Kustomize. The manifests from fetch-components.sh do not
-# include credentials. Commit only the unfilled template, and substitute the values when you apply it:
+# include credentials. Commit the template, not the rendered file. Substitute the values when you apply it:
 # `envsubst <controllers/credentials.yaml | kubectl -n ((namespace)) apply -f -`.
 apiVersion: v1
 kind: Secret

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Restores this etcd member from a snapshot. Stop all API servers and etcd members first. Then run the script on every
-# member with the same snapshot and the same MEMBERS, so that the members form one new cluster.
+# member with the same snapshot and the same value for the MEMBERS environment variable.
 #
 # Usage: NAME=node-1 MEMBERS=node-1=https://10.0.0.1:2380,node-2=... restore.sh SNAPSHOT
 set -euo pipefail
