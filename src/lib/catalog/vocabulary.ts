@@ -71,7 +71,7 @@ const roleNames: Readonly<Record<Role, string>> = {
   platform: "Platform workers",
   "hosted-control-planes": "Hosted control planes",
   "fleet-control-plane": "Fleet control plane",
-  "fleet-workers": "Fleet workers",
+  "fleet-workers": "Fleet controller workers",
   "federation-controller": "Federation controller",
   "central-observability": "Central observability",
   "regional-observability": "Regional observability",
@@ -166,6 +166,18 @@ export const managerNames = {
   infrastructure: "Infrastructure controller"
 } as const;
 export const managers = idsOf(managerNames);
+
+const limitSubjectNames: ReadonlyMap<string, string> = new Map([
+  ["core", "core CAPI"],
+  ["kcp", "kubeadm control plane"],
+  ["cabpk", "kubeadm bootstrap"],
+  ["infrastructure", "infrastructure provider"]
+]);
+
+/** Returns the display name of a limit's `of`, which is either a controller ID or the name of a resource type. */
+export function limitSubjectName(of: string): string {
+  return limitSubjectNames.get(of) ?? of;
+}
 
 /** Programs beside the managers that some providers bring along. */
 export const operatorNames = {

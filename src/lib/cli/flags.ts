@@ -75,12 +75,12 @@ export const flags = {
     Scenario or plan that the cluster was deployed from. The report lists the differences and their likely causes.`,
   book: text("FILE", PRICED)`Custom price book as a CSV or Excel file, in the format that the Cost page exports.`,
   confirmPrices: readBy(splitList, "LIST", `${OF_ONE_PLAN} compare`)`
-    Price IDs, or "all", for which to suppress the warning that a price differs 100× from the built-in price.`,
+    Suppress the warning about prices 100× above or below the built-in price. Accepts price IDs or "all".`,
   format: {
     ...choice("FORMAT", formats)`Output format.`,
     helpByCommand: {
-      plan: `Output format. bom is the bill of materials that the site exports, order is the order list, and csv is the
-        detailed BOM with all columns. All three are CSV.`
+      plan: `Output format. Three formats produce CSV: bom (the bill of materials), order (the items to purchase) and
+        csv (a detailed BOM with all columns).`
     }
   },
   details: toggle("plan")`
@@ -107,10 +107,13 @@ export const flags = {
   },
   force: {
     ...toggle("config sweep prices")`Overwrite the output file.`,
-    helpByCommand: {config: "Overwrite generated files in the output directory. values.sh and other files are kept."}
+    helpByCommand: {
+      config:
+        "Overwrite generated files in the output directory. Your settings in values.sh and any files that you added are kept."
+    }
   },
   with: readBy(readNames, "NAME,...", "config")`
-    Optional files to add. By default, only the required files are generated. Values: ((parts)).`,
+    Optional files to add. By default, only the required files are generated. ((parts))`,
   diff: text(
     "DIR",
     "config"
@@ -133,7 +136,7 @@ export const flags = {
     helpByCommand: {cluster: "Print the snapshot script."}
   },
   growth: text("FILE", OF_ONE_PLAN)`JSON file with growth settings only. Flags override its values.`,
-  step: readBy(readStep, "N", OF_ONE_PLAN)`Same as --purchase-months. Takes precedence if both are set.`,
+  step: readBy(readStep, "N", OF_ONE_PLAN)`Months of growth that each purchase covers. Overrides --purchase-months.`,
   uncertain: {
     ...readBy(readMarks, "LIST", "risk grow")`Comma-separated ranges for uncertain parameters. ((ranges))`,
     helpByCommand: {

@@ -1,7 +1,7 @@
 /** Builds the help text from data/text/help.txt, the flag table and the scenario fields. */
 
 import {MOST_COMPARED} from "../compare/comparison.js";
-import {partNames} from "../config/parts.js";
+import {parts} from "../config/parts.js";
 import {defaultWords} from "../config/versions.js";
 import {filledText} from "../config/yaml.js";
 import {certainAsData} from "../risk/parameters.js";
@@ -33,12 +33,18 @@ const commonFlags: Readonly<Record<string, readonly Key[]>> = {
   serve: ["port", "host", ...fleetFlags]
 };
 
+/** What the help adds to a setting's description, which it shares with the site. */
+const commandLineNotes: Readonly<Partial<Record<FieldKey, string>>> = {
+  clustersPercent: "Set the period with --per. --growth-percent overrides this flag.",
+  ownBook: "To load a price book in the CLI, use --price-file instead."
+};
+
 /** The column at which flag descriptions start. */
 const DESCRIPTION_COLUMN = 32;
 
 const places = {
   ...defaultWords,
-  parts: partNames.join(", "),
+  parts: ["", "all: All optional files.", ...parts.map(({name, about}) => `${name}: ${about}.`)].join("\n"),
   riskOutcomes: riskOutcomes.join(", "),
   mostCompared: MOST_COMPARED,
   draws: certainAsData.draws,
@@ -46,16 +52,17 @@ const places = {
   conditions: [
     "",
     "hard: the plan is infeasible or exceeds a hard limit.",
-    "soft (or advice): the same, or it exceeds a soft limit.",
-    "policy: the plan is infeasible or exceeds any limit or cap.",
-    "quota: it exceeds --quota or a default provider quota. Quotas that cannot be checked are listed.",
-    '"cost>50000": its amortized monthly cost exceeds $50,000.'
+    "soft: the plan is infeasible or exceeds a hard or soft limit.",
+    "policy: same as soft, or the plan exceeds --policy-cap.",
+    "quota: the plan exceeds --quota or a default provider quota. Quotas that cannot be checked are listed.",
+    '"cost>50000": the amortized monthly cost exceeds $50,000.'
   ].join("\n"),
   ranges: [
     "",
     "Low, likely, high: input/clusters=250~300~400",
-    "P10, P50, P90: price/onprem/pue=P1.4~1.5~1.8",
-    "Fixed value: constant/bolt-factor=1.2"
+    "P10, P50, P90 (prefix with P): price/onprem/pue=P1.4~1.5~1.8",
+    "Fixed value: price/onprem/pue=1.5",
+    'To list the IDs, run "headroom risk --rows parameters".'
   ].join("\n")
 };
 
@@ -108,7 +115,7 @@ function describe(key: Key, command: string): string {
   const released = flagOf(key);
   const name = standardFlag(released);
   const {value, sentences} = isField(key) ? fieldEntry(key) : flagEntry(flags[key], command);
-  const alias = name !== released && keepTogether(`Alias: --${released}.`);
+  const alias = name !== released && keepTogether(`Formerly --${released}.`);
   const description = [...sentences, alias].filter(Boolean).join(" ");
 
   const usage = `  --${name} ${value}`.trimEnd();
@@ -143,12 +150,13 @@ function describeDefaultFormat(command: string): string {
 function fieldEntry(key: FieldKey): Entry {
   const field: Field = fields[key];
   const {value, sentences} = describeValues(field, flagOf(key));
-  return {value, sentences: [joinLines(field.help), ...sentences, key === "provider" && describeManagedServices()]};
+  const note = key === "provider" ? describeManagedServices() : commandLineNotes[key];
+  return {value, sentences: [joinLines(field.help), note, ...sentences]};
 }
 
 function describeManagedServices(): string {
   const services = runsOnChoices.flatMap(({id, input}) => (input.managedControlPlane ? id : []));
-  return `Use ${formatList(services, "or")} for managed node pools and managed control planes, including the management cluster's.`;
+  return `If both the workload and management clusters run on managed Kubernetes, use ${formatList(services, "or")}. The in-memory provider is for testing.`;
 }
 
 /** Describes the values that a scenario field accepts, and its default. */
@@ -167,7 +175,7 @@ function describeValues(field: Field, flag: string): Entry {
       return entry(
         "NAME",
         listValues(field.options.map((one) => nameOption(one, field, flag))),
-        byDefault(field.default)
+        byDefault(standardValue(flag, field.default))
       );
     case "text":
       return entry("TEXT", `Up to ${field.most} characters.`);
@@ -192,7 +200,8 @@ function describeValues(field: Field, flag: string): Entry {
     case "amounts": {
       if (flag === "currency") return entry("CODE:RATE");
       const keys = field.names?.map((name) => standardValue(flag, name));
-      const accepted = keys ? `Keys: ${keys.join(", ")}.` : `Up to ${field.most} entries.`;
+      const lead = field.spoken ? "You can also enter key:number pairs with these keys" : "Keys";
+      const accepted = keys ? `${lead}: ${keys.join(", ")}.` : `Up to ${field.most} entries.`;
       if (!field.sizes) return entry("KEY:N,...", accepted);
       return entry("LIST|FILE", accepted, `Up to ${field.sizes} host sizes. FILE is a host list or an RVTools export.`);
     }
@@ -205,12 +214,14 @@ function describeRange(field: NumberField): string {
   return `Range: ${field.min} to ${field.max}.`;
 }
 
-/** Returns an option as the user types it, with its label on the site if the two differ: "multi (Centralized)". */
+/** Returns an option as the user types it, with its label on the site if the two differ: "demand (Calculated)". */
 function nameOption(option: string, {words}: ChoiceField, flag: string): string {
   const name = standardValue(flag, option);
   const label = words?.[option];
   const letters = (text: string) => text.toLowerCase().replace(/[^a-z\d]/g, "");
-  return label && name === option && !letters(label).includes(letters(name)) ? `${name} (${label})` : name;
+  return label && name === option && !letters(label).includes(letters(name))
+    ? `${name} (${label.replace(/^Hosted \((.*)\)$/, "$1")})`
+    : name;
 }
 
 function joinLines(text: string): string {

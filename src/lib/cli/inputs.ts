@@ -52,7 +52,7 @@ export async function callOf(typed: Command, catalog: Catalog, files: Files) {
       if (unknown === undefined) return;
       const of = only ? `the ${only} price book` : "a price book";
       throw new Error(
-        `--prices must use price IDs from ${of} (listed on the Cost page), got ${JSON.stringify(unknown)}`
+        `--prices must use price IDs from ${of}, got ${JSON.stringify(unknown)}. To find an ID, download the price book from the Cost page and see its id column`
       );
     }
   };

@@ -1,7 +1,7 @@
 /** Compares the guide's design for a fleet with its calculated sizing, BOM tier by BOM tier. */
 
 import {greatest, sum} from "d3-array";
-import {type TierId, tierName} from "../bom/bom.js";
+import type {TierId} from "../bom/bom.js";
 import {describeSwitch, optionalTierIds} from "../bom/switches.js";
 import type {Catalog} from "../catalog/tables.js";
 import {hardwareOf} from "../plan/plan.js";
@@ -11,7 +11,15 @@ import {formatAmount} from "../text/currency.js";
 import {formatList, formatNumber, formatPercent, tierName as scaleTierName} from "../text/format.js";
 import type {Evidence} from "../verify/evidence.js";
 import {type ByMethod, buildDesigns, type Design, pairTiers, sizingMethods, type TierPair} from "./guide-designs.js";
-import {countEtcdMembers, explainClusterCount, explainTier, isCapability, type Reason} from "./guide-reasons.js";
+import {
+  countEtcdMembers,
+  explainClusterCount,
+  explainTier,
+  isCapability,
+  nameCapability,
+  namePlatform,
+  type Reason
+} from "./guide-reasons.js";
 
 export interface ComparisonRow extends TierPair {
   readonly reasons: readonly Reason[];
@@ -62,8 +70,8 @@ export function compareWithGuide(
 
 function summarize(scaleTier: string, designs: ByMethod<Design>, rows: readonly ComparisonRow[]): string[] {
   const {guide, calculated} = designs;
-  const result = `The guide's ${scaleTier} design ${describeGap(designs)}.`;
-  const cause = "The guide sizes by scale tier, and the calculated sizing follows this fleet's load.";
+  const result = `The NKP scaling guide's ${scaleTier} design ${describeGap(designs)}.`;
+  const cause = "The guide uses standard sizes per scale tier, while Headroom sizes for this fleet's load.";
   if (guide.totals.vcpu <= calculated.totals.vcpu) return [result, cause];
 
   const gapOf = (row: ComparisonRow) => (row.guide?.vcpu ?? 0) - (row.calculated?.vcpu ?? 0);
@@ -73,7 +81,7 @@ function summarize(scaleTier: string, designs: ByMethod<Design>, rows: readonly 
   return [
     result,
     cause,
-    `The largest gap is in the ${largest.name} tier (${formatNumber(gapOf(largest))} vCPU).`,
+    `The largest difference is in the "${largest.name}" row, where the guide has ${formatNumber(gapOf(largest))} more vCPU.`,
     `With every load estimate at the top of its range, the calculated sizing is ${formatNumber(highVcpu)} vCPU, ` +
       `which is ${relation} the guide's ${formatNumber(guide.totals.vcpu)}.`
   ];
@@ -99,7 +107,7 @@ function findMismatches(designs: ByMethod<Design>, rows: readonly ComparisonRow[
       (row) => row[method] && !(row.guide && row.calculated) && row.tier && isCapability(row.tier)
     );
     if (!only.length) continue;
-    const names = formatList(only.map(({tier}) => tierName(tier as TierId)));
+    const names = formatList(only.map(({tier}) => nameCapability(tier as TierId)));
     const monthly = sum(only, (row) => row[method]?.monthly);
     const cost = monthly ? ` (${formatAmount(monthly, guide.bom.currency)}/month)` : "";
     mismatches.push({kind: "components", text: `Only ${subject} includes ${names}${cost}.`});
@@ -116,14 +124,14 @@ function findMismatches(designs: ByMethod<Design>, rows: readonly ComparisonRow[
   for (const method of sizingMethods) {
     const subject = method === "guide" ? "The guide's design" : "The calculated sizing";
     const exceeded = designs[method].plan.limits.find(({status}) => status === "over");
-    if (exceeded) mismatches.push({kind: "limit", text: `${subject} exceeds a limit: ${limitUsed(exceeded)}.`});
+    if (exceeded) mismatches.push({kind: "limit", text: `${subject} is overloaded: ${limitUsed(exceeded)}.`});
   }
 
   const {platform} = calculated.plan;
   if (platform && !platform.id.startsWith("nkp"))
     mismatches.push({
       kind: "platform",
-      text: `The guide is written for NKP. This plan's platform is ${platform.name}.`
+      text: `The guide is written for NKP, but this plan uses ${namePlatform(platform.name)}.`
     });
   return mismatches;
 }

@@ -32,6 +32,16 @@ const capabilities: Readonly<Partial<Record<TierId, string>>> = {
 
 export const isCapability = (tier: TierId): boolean => tier in capabilities;
 
+/** Returns what a tier provides, as a noun phrase for use in a sentence. */
+export function nameCapability(tier: TierId): string {
+  return tier === "fleet" ? "a fleet controller" : (capabilities[tier] ?? tier);
+}
+
+/** Shortens a platform's menu label, such as "GitOps with Argo CD", to the product name. */
+export function namePlatform(label: string): string {
+  return label.replace(/^GitOps with /, "");
+}
+
 /** Returns the etcd members of the largest management cluster, or 0 if a cloud provider runs etcd. */
 export function countEtcdMembers({plan}: Design): number {
   const lines = plan.bill.filter((line) => line.hostsEtcd && line.managementCluster && !isRunByCloud(line, plan));
@@ -40,19 +50,21 @@ export function countEtcdMembers({plan}: Design): number {
 
 export function explainClusterCount({guide, calculated}: Designs, catalog: Catalog): Reason[] {
   const reason = (text: string): Reason => ({kind: "count", text});
-  if (guide.plan.scenario.managementClusters !== "auto") return [reason("Your settings fix the count for both.")];
-  if (guide.plan.management.clusters === calculated.plan.management.clusters) return [reason("The count is the same.")];
+  if (guide.plan.scenario.managementClusters !== "auto")
+    return [reason("Both designs use the number of management clusters that you set.")];
+  if (guide.plan.management.clusters === calculated.plan.management.clusters)
+    return [reason("Both designs have the same number of management clusters.")];
 
   const {id} = guide.plan.tier;
   const rule = (name: string) => formatNumber(ruleRow(catalog, `${name}-per-management-cluster`).value);
   const guideRule = isBeyondLarge(id)
-    ? `The guide puts up to ${rule(`${id}-clusters`)} clusters and ${rule("xl-machines")} machines on each.`
-    : "The guide sets the count by scale tier.";
+    ? `The guide puts up to ${rule(`${id}-clusters`)} clusters and ${rule("xl-machines")} machines on each management cluster.`
+    : "In the guide, the scale tier determines the number of management clusters.";
   const {regions} = calculated.plan.management;
   const isOnePerRegion = regions.length > 1 && regions.every(({managementClusters}) => managementClusters === 1);
   const calculatedRule = isOnePerRegion
-    ? "Calculated sizing places one in each region."
-    : `Calculated sizing checks each limit. ${describeConstraint(calculated.plan)}`.trim();
+    ? "Calculated sizing places one management cluster in each region."
+    : `Calculated sizing is based on scaling limits. ${describeConstraint(calculated.plan)}`.trim();
   return [reason(guideRule), reason(calculatedRule)];
 }
 
@@ -82,7 +94,7 @@ function explainAbsence(tier: TierId, isMissingFromGuide: boolean, designs: Desi
   const prometheus = sumLines(lines.filter(({role}) => role === "prometheus"));
   if (tier === "observability" && prometheus.vcpu) {
     const size = `${formatNumber(prometheus.vcpu)} vCPU and ${formatNumber(prometheus.memoryGiB)} GiB`;
-    return placement(`counts Prometheus under Thanos, with ${size}`);
+    return placement(`includes Prometheus (${size}) in the Thanos row`);
   }
   if (tier === "platform" && isMissingFromGuide) return placement("has no separate workers for the platform");
 
@@ -126,7 +138,7 @@ function explainLoad(calculated: BomGroup, guide: BomGroup | undefined, designs:
 function namePart({id, group}: PlatformPart, platformName: string): string {
   if (group === "control-plane") return id === "etcd" ? "etcd" : "the Kubernetes control plane";
   if (group === "cluster-api") return "the Cluster API controllers";
-  return group === "monitoring" ? "Prometheus" : platformName;
+  return group === "monitoring" ? "Prometheus" : namePlatform(platformName);
 }
 
 function explainGlobalTier(tier: TierId, guide: BomGroup | undefined, {calculated}: Designs): Reason | undefined {
@@ -160,9 +172,9 @@ const benchmarks: Readonly<Partial<Record<TierId, {readonly subject: string; rea
 function citeEvidence(tier: TierId, {platform}: Plan, evidence: readonly Evidence[]): Reason | undefined {
   if (tier === "platform" && platform) {
     const minimum = platform.minimum
-      ? ` The vendor's minimum is ${formatNumber(platform.minimum.vcpu)} vCPU for a whole management cluster.`
+      ? ` ${namePlatform(platform.name)} requires at least ${formatNumber(platform.minimum.vcpu)} vCPU per management cluster.`
       : "";
-    return {kind: "estimate", text: `How the platform's load grows with the fleet is an estimate.${minimum}`};
+    return {kind: "estimate", text: `Growth in platform load is estimated, not measured.${minimum}`};
   }
 
   const benchmark = benchmarks[tier];

@@ -112,7 +112,8 @@ function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], 
   const depreciation = options.map(({money}) => convert(money && roundDepreciation(money)));
   const hasAddedPurchase = options.some(({plan, money}) => findAddedPurchase(plan, money));
   const [end, ...otherEnds] = new Set(options.map(({money}) => money?.until));
-  const lastMonthName = end && !otherEnds.length ? `Monthly by ${dateText(end)}` : "Monthly at the end of the horizon";
+  const lastMonthName =
+    end && !otherEnds.length ? `Monthly OpEx in ${dateText(end)}` : "Monthly OpEx in the final month";
 
   return [
     row(

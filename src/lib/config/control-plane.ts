@@ -265,7 +265,10 @@ export function seatsOf(context: ConfigContext) {
     /** As many as the managers' calls can fill. */
     wanted: seats,
     shares,
-    whyShares: `max(${least}, ${wanted}). With ${least} shares, Cluster API gets more than the ${nominalSeats(given, low, all)} seats that all controllers share by default, even if the total stays at ${given} seats. With ${wanted} shares, it gets enough seats for its controllers' request rate`,
+    whyShares:
+      wanted >= least
+        ? `${wanted} shares cover the controllers' request rate`
+        : `${wanted} shares would cover the controllers' request rate. The plan uses ${least} so that Cluster API gets more concurrency than it has in the default ${SHARED} priority level`,
     /** Of the new level with the in-flight limits raised, and with them left as they are. */
     own: nominalSeats(total, shares, all + shares),
     ownUnraised: nominalSeats(given, shares, all + shares),
@@ -275,7 +278,7 @@ export function seatsOf(context: ConfigContext) {
     /** All seats that keep every other level as it is. */
     total,
     mutating: Math.ceil(total / 3),
-    whyTotal: `The total is ${given} × (${all} + ${shares}) / ${all}, so that adding ${shares} shares for Cluster API does not reduce the seats of any other priority level`
+    whyTotal: `The total is raised from the default of ${given} so that the new Cluster API priority level takes no seats from the other levels`
   };
 }
 

@@ -14,7 +14,7 @@ export const parts = [
   {name: "operator", about: "Controller installation with the Cluster API Operator"},
   {name: "templates", about: "Headroom's cluster templates, in addition to the provider's templates"},
   {name: "clusterclass", about: "Custom ClusterClass"},
-  {name: "scale-test", about: "Scale test that creates all clusters, and a script that labels them"},
+  {name: "scale-test", about: "Scale test that creates the planned number of workload clusters"},
   {name: "compare", about: "Script that checks clusters after a restore (omitted by default for small fleets)"},
   {name: "velero", about: "Velero backup schedule"},
   {name: "monitors", about: "Monitoring resources as separate files"},

@@ -17,7 +17,7 @@ export const limitColumns: Columns<Limit> = {
   unit: column({title: "Unit"}, ({unit}) => unit),
   used: column({title: "Utilization", path: at("utilisation"), write: formatPercent}, (one) => one.utilisation),
   used_without_flags: column(
-    {title: "Utilization with default flags", path: at("withoutFlags.utilisation"), write: formatPercent},
+    {title: "Utilization with default controller flags", path: at("withoutFlags.utilisation"), write: formatPercent},
     ({withoutFlags}) => withoutFlags?.utilisation
   ),
   low_to_high: ({low, high}) => (low === high ? "" : `${formatPercent(low)} to ${formatPercent(high)}`),

@@ -15,9 +15,9 @@ import {findAddedPurchase} from "../growth/money.js";
 import {roomAhead} from "../growth/room.js";
 import type {BillLine} from "../model/bill.js";
 import {say} from "../model/say.js";
-import {headline, managersWords, priceWords, spreadWords} from "../plan/headline.js";
+import {describePricing, hasPrice, headline, managersWords, priceWords, spreadWords} from "../plan/headline.js";
 import {type QuotaLine, quotaLines} from "../plan/open-quotas.js";
-import {hardwareOf, type Plan} from "../plan/plan.js";
+import {hardwareOf, isRunByCloud, type Plan} from "../plan/plan.js";
 import {purchaseFor} from "../plan/roll-up.js";
 import {canaryOffer, managedOffer, optionalTiers} from "../plan/tiers.js";
 import type {FieldKey} from "../scenario/fields.js";
@@ -38,6 +38,7 @@ import {bulletList, formatTable, keepTogether, section, type TableRow, wrap} fro
 import {metricsCompared} from "../whatif/alternatives.js";
 import {
   actionPlan,
+  CLOSEST_LIMITS_TITLE,
   closestLimitsNotes,
   closestLimitsTable,
   costTable,
@@ -138,14 +139,19 @@ function formatCost(amount: number, currency: Currency): string {
 
 function costSection(plan: Plan, catalog: Catalog, forecast: Forecast | undefined): string {
   if (!plan.cost) return "";
-  const summary = wrap(priceWords(plan, catalog, forecast?.money));
-  return section("Cost (management plane only)", forecast && costTable(forecast), summary);
+
+  // The table already gives the amounts and says whether licenses are excluded.
+  const table = forecast && costTable(forecast);
+  const summary = table && hasPrice(plan.cost) ? describePricing(plan.cost, catalog) : priceWords(plan, catalog);
+  return section("Cost (management plane only)", table, summary && wrap(summary));
 }
 
 function closestLimitsSection(forecast: Forecast, withNotes = false): string {
   const {rows} = roomAhead(forecast);
   const table = closestLimitsTable(rows, forecast.months.at(-1)?.fleet.date);
-  return section("Closest limits (assuming no added capacity)", table, withNotes && closestLimitsNotes(rows));
+  const hasSeveral = (forecast.months[0]?.plan.management.clusters ?? 1) > 1;
+  const scope = hasSeveral && "Node CPU and memory are totals. Scaling limits apply per management cluster.";
+  return section(CLOSEST_LIMITS_TITLE, table, withNotes ? closestLimitsNotes(rows) : scope);
 }
 
 function detailsText(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecast | undefined): string {
@@ -168,7 +174,7 @@ function detailsText(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecast 
 function requirementsSection(plan: Plan): string {
   const withUnit = (value: number | null | undefined, unit: string) => (value ? `${formatNumber(value)} ${unit}` : "");
   const lineRow = (line: BillLine) => [
-    line.id,
+    line.managementCluster ? `${line.component} (${line.managementCluster})` : line.component,
     formatWhole(line.nodes.plan || (line.instances ?? 0)),
     line.vcpu.plan ? formatNumber(line.vcpu.plan) : "",
     withUnit(line.memoryGiB.plan, "GiB"),
@@ -183,10 +189,12 @@ function requirementsSection(plan: Plan): string {
   ]);
 
   const {vcpu, memoryGiB} = plan.totals;
+  const isManaged = plan.bill.some((line) => isRunByCloud(line, plan));
+  const scope = isManaged ? ", including the managed control plane (not counted in the BOM)" : "";
   return section(
     "Requirements per node or pod (vCPU and RAM before rounding up to available sizes)",
     formatTable(["COMPONENT", "COUNT", "vCPU", "RAM", "DISK", "DISK TYPE", "MIN. IOPS", "MAX. P99 FSYNC"], rows),
-    `Total: ${formatNumber(vcpu.plan)} vCPU, ${formatNumber(memoryGiB.plan)} GiB RAM`
+    `Total: ${formatNumber(vcpu.plan)} vCPU, ${formatNumber(memoryGiB.plan)} GiB RAM${scope}`
   );
 }
 
@@ -202,7 +210,7 @@ function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency):
   ]);
   return section(
     "Optional tiers (not included)",
-    formatTable(["TIER", "ADDS", "AMORTIZED\nMONTHLY", "FLAG"], rows),
+    formatTable(["TIER", "ADDS IN TOTAL", "AMORTIZED\nMONTHLY", "FLAG"], rows),
     bulletList(tiers.map(({name, why}) => `${name}: ${why}`))
   );
 }
@@ -217,7 +225,7 @@ function otherOptions(plan: Plan, catalog: Catalog): string[] {
     managed &&
       say(catalog, "managed-offer", {name: managed.name, less: Math.max(0, -change), more: Math.max(0, change)}),
     metrics && `${metrics} (--managed-metrics true --centralize-metrics false).`,
-    canary && `${canary.text} (--upgrade-first canary).`
+    canary && `${canary.text} (${formatFlag("upgradeFirst", "canary")}).`
   ].flatMap((option) => option || []);
 }
 
@@ -257,7 +265,16 @@ function limitsSection(limits: readonly Limit[]): string {
     limit.status === "ok" ? "" : limitStatuses[limit.status],
     limit.needs === null ? "" : formatNumber(limit.needs)
   ]);
-  const headings = ["LIMIT", "TYPE", "CURRENT", "MAXIMUM", "USED", "RANGE", "STATUS", "MGMT CLUSTERS\nREQUIRED"];
+  const headings = [
+    "LIMIT",
+    "TYPE",
+    "CURRENT",
+    "MAXIMUM",
+    "USED",
+    "USED\n(RANGE)",
+    "STATUS",
+    "MGMT CLUSTERS\nREQUIRED"
+  ];
   return section("All limits", formatTable(headings, rows));
 }
 
@@ -275,5 +292,5 @@ function quotasSection(quotas: readonly QuotaLine[]): string {
         toDo
       ])
     ]);
-  return section("Provider quotas", formatTable(["QUOTA", "ID", "REQUIRED", "LIMIT", "ACTION"], rows));
+  return section("Provider quotas", formatTable(["QUOTA", "KEY FOR --quota", "REQUIRED", "LIMIT", "ACTION"], rows));
 }

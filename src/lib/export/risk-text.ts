@@ -68,7 +68,10 @@ function limitsTable({limits}: Risk): string {
     formatProbability(over),
     formatProbability(binding)
   ]);
-  return formatTable(["LIMIT", ...PERCENTILE_HEADINGS, "CHANCE OF\nEXCEEDING", "CHANCE OF\nBEING CLOSEST"], rows);
+  return formatTable(
+    ["LIMIT", ...PERCENTILE_HEADINGS, "CHANCE OF\nEXCEEDING", "CHANCE OF BEING\nTHE BOTTLENECK"],
+    rows
+  );
 }
 
 function sensitivityTable({outcome, bars, correlations}: OutcomeAnswer): string {
@@ -76,7 +79,7 @@ function sensitivityTable({outcome, bars, correlations}: OutcomeAnswer): string 
   const rows = bars
     .slice(0, MAX_PARAMETERS)
     .map(({parameter, label, from, to, atFrom, atTo}) => [
-      `${label} (${parameter})`,
+      `${label}\nID: ${parameter}`,
       ...[from, to].map((value) => formatNumber(value)),
       ...[atFrom, atTo].map(formatterOf(outcome)),
       (ranks.get(parameter) ?? 0).toFixed(2)

@@ -2,7 +2,7 @@
 
 import {buildBom} from "../bom/bom.js";
 import {sumLines} from "../bom/groups.js";
-import type {LimitClass} from "../catalog/vocabulary.js";
+import {type LimitClass, limitSubjectName} from "../catalog/vocabulary.js";
 import {dateText} from "../growth/dates.js";
 import type {GrowthAhead} from "../growth/growth.js";
 import {buildCashFlow, type Money, type MoneyRow, moneyRows} from "../growth/money.js";
@@ -18,13 +18,13 @@ import {bulletList, formatTable, section, wrap} from "../text/terminal.js";
 /** A forecast, with its P90 budget in USD if that was simulated. */
 export type Forecast = GrowthAhead & {readonly budget?: number | undefined};
 
-export const limitTypes: Readonly<Record<LimitClass, string>> = {hard: "hard", advice: "soft", policy: "cap"};
+export const limitTypes: Readonly<Record<LimitClass, string>> = {hard: "hard", advice: "soft", policy: "policy"};
 
 export const limitStatuses: Readonly<Record<Status, string>> = {ok: "OK", tight: "near limit", over: "exceeded"};
 
 /** Returns the name of a limit, with the object kind or controller that it applies to. */
 export function limitName({label, of}: {readonly label: string; readonly of?: string | null}): string {
-  return of ? `${label} (${of})` : label;
+  return of ? `${label} (${limitSubjectName(of)})` : label;
 }
 
 export function formatProbability(probability: number): string {
@@ -111,6 +111,8 @@ export function reserveNow(forecast: GrowthAhead): string | undefined {
   return `Reserve now (covers growth to ${reserve.until}): ${describeHardware(plan, forecast.money?.servers)}`;
 }
 
+export const CLOSEST_LIMITS_TITLE = "Limits you will reach first (if no capacity is added)";
+
 const MIN_CLOSEST_LIMITS = 5;
 
 /** Returns the first few limits that the fleet would reach, and all that it reaches within the planning horizon. */
@@ -125,7 +127,7 @@ export function closestLimitsTable(rows: readonly RoomRow[], endDate?: string): 
     return [row.name, now, later, enough, until];
   });
   const forecastHeading = endDate ? dateText(endDate).toUpperCase() : "FORECAST";
-  return formatTable(["RESOURCE", "USED TODAY", forecastHeading, "CAPACITY", "STATUS"], cells);
+  return formatTable(["RESOURCE", "USED TODAY", forecastHeading, "MAX. FLEET SIZE", "STATUS"], cells);
 }
 
 /** Explains how the usable amount of each of the closest limits is derived. */

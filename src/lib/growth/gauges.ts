@@ -193,7 +193,7 @@ export function limitGauges({limits, management, scenario}: Plan, catalog: Catal
       const alarm = quota && withoutFlags && withoutFlags.capacity < usable && withoutFlags.capacity;
       const percent = usable < capacity && Math.round((100 * usable) / capacity);
       const isNamed = of !== "" && noun.includes(of); // such as "Machine objects"
-      const isCounted = isNamed || !/^[MG]i?B$|^cores$/.test(unit);
+      const isCounted = isNamed || !/^[MG]i?B$|^cores$|\/s$/.test(unit);
       const words = {
         thing: isNamed ? noun : lowerFirst(label),
         by,

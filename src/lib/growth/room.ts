@@ -153,12 +153,17 @@ function rowOf(
   };
 }
 
-export function roomCells({used, capacity, later, unit, clusters, runsOut}: RoomRow) {
+export function roomCells({id, used, capacity, later, unit, clusters, runsOut}: RoomRow) {
   const amount = (value: number) => formatQuantity(value, unit, formatAmount);
+  const isHardware = /^(?:hosts|machines)\//.test(id);
+  const ending = runsOut === null ? "" : `${isHardware ? "full" : "reached"} in ${dateText(runsOut)}`;
   return {
-    now: `${formatAmount(used)} of ${amount(capacity)}`,
+    now:
+      used > capacity
+        ? `${amount(used)} needed, ${amount(capacity)} usable`
+        : `${formatAmount(used)} of ${amount(capacity)}`,
     later: later === null ? "" : amount(later),
     enough: clusters === null ? `over ${formatCount(MOST, "clusters")}` : formatCount(clusters, "clusters"),
-    until: used > capacity ? "over capacity now" : runsOut === null ? "" : `full in ${dateText(runsOut)}`
+    until: used > capacity ? "over capacity now" : ending
   };
 }

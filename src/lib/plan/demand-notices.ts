@@ -1,6 +1,6 @@
 import {extent, greatest, groups, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {factsOf, type Role} from "../catalog/vocabulary.js";
+import {factsOf, limitSubjectName, type Role} from "../catalog/vocabulary.js";
 import type {BillLineValues, Notice} from "../model/bill.js";
 import {ruleRow} from "../model/rows.js";
 import {notice, say} from "../model/say.js";
@@ -305,6 +305,6 @@ export function remedyFor(
   catalog: Catalog
 ): string | undefined {
   const clusters = needs !== null && needs > 1 && needs <= scenario.clusters ? needs : undefined; // each manages one at least
-  if (id === "client-wave") return say(catalog, "remedy-sync-period", {of, clusters});
+  if (id === "client-wave") return say(catalog, "remedy-sync-period", {of: limitSubjectName(of), clusters});
   return clusters === undefined ? undefined : say(catalog, "remedy-clusters", {clusters});
 }

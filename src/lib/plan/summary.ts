@@ -14,7 +14,7 @@ export function describeDesign({scenario, management}: Plan): string {
   const design =
     formatCount(management.clusters, "management clusters") + (regions > 1 ? ` in ${regions} regions` : "");
 
-  if (scenario.basis === "guide") return `The guide sizes ${fleet} with ${design}`;
+  if (scenario.basis === "guide") return `The NKP scaling guide recommends ${design} for ${fleet}`;
   if (scenario.managementClusters !== "auto") return `${fleet} on ${design}`;
   return `${fleet} ${scenario.clusters === 1 ? "needs" : "need"} ${design}`;
 }
@@ -22,15 +22,18 @@ export function describeDesign({scenario, management}: Plan): string {
 /** Returns the reason why the plan cannot be built or exceeds a limit, or "" if there is none. */
 export function describeProblem(planned: Plan, catalog: Catalog): string {
   const exceeded = planned.limits.find(({status}) => status === "over");
-  return infeasibleText(planned, catalog) || (exceeded ? `Over a limit: ${limitUsed(exceeded)}.` : "");
+  return infeasibleText(planned, catalog) || (exceeded ? `Load is too high: ${limitUsed(exceeded)}.` : "");
 }
 
 /** Returns the limit that sets the number of management clusters, or else the closest limit. */
 export function describeConstraint({management, needed, limits, binding}: Plan): string {
   const strictest = greatest(Object.values(needed), ({managementClusters}) => managementClusters);
   const deciding = limits.find(({id}) => id === strictest?.limit);
-  if (deciding && management.clusters > 1 && strictest?.managementClusters === management.clusters)
-    return `The limit on ${lowerFirst(deciding.label)} sets the count.`;
+
+  // With one management cluster per region, every limit asks for the same number, so none of them decides it.
+  const hasSeveralInRegion = management.regions.some(({managementClusters}) => managementClusters > 1);
+  if (deciding && hasSeveralInRegion && strictest?.managementClusters === management.clusters)
+    return `The limit on ${lowerFirst(deciding.label)} determines the number of management clusters.`;
 
   const closest = limits.find(({id}) => id === binding);
   return closest ? `Closest limit: ${lowerFirst(closest.label)}, at ${formatPercent(closest.utilisation)}.` : "";
@@ -45,6 +48,7 @@ export function describeOtherSizing(planned: Plan, catalog: Catalog): string {
   const subject = isGuide ? "Calculated sizing" : `The NKP scaling guide's ${tier} design`;
   const clusters = formatCount(other.management.clusters, "management clusters");
   const vcpu = formatNumber(hardwareOf(other).vcpu.plan);
-  const isOver = other.limits.some(({status}) => status === "over");
-  return `${subject} uses ${clusters} and ${vcpu} vCPU${isOver ? ", and exceeds a limit" : ""}.`;
+  const exceeded = other.limits.find(({status}) => status === "over");
+  const problem = exceeded ? `, but exceeds the limit on ${lowerFirst(exceeded.label)}` : "";
+  return `${subject} uses ${clusters} and ${vcpu} vCPU${problem}.`;
 }

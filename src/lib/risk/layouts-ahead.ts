@@ -79,7 +79,7 @@ function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string
     losses
   };
   const tier = catalog.tiers.find(({id}) => id === planned.tier.id)?.label;
-  const name = changes.basis === "guide" ? `The guide's ${tier} design` : "Calculated design";
+  const name = changes.basis === "guide" ? `NKP scaling guide design (${tier})` : "Calculated design";
   return {...columnOf(option, growthOf(other, catalog, today), catalog), name, changes};
 }
 

@@ -10,14 +10,19 @@ const standardFlags: ReadonlyMap<string, string> = new Map([
   ["book", "price-file"],
   ["centralise-metrics", "centralize-metrics"],
   ["free", "available-capacity"],
+  ["hosted-figures", "hosted-resources"],
   ["licences", "licenses"],
   ["made-by", "baseline"],
+  ["own-costs", "monthly-costs"],
   ["own-hosts", "existing-hosts"],
   ["own-nodes", "existing-nodes"],
   ["own-tenant", "custom-operator"],
   ["prism-concurrency", "provisioning-concurrency"],
   ["prism-create-seconds", "provisioning-seconds"],
-  ["tenants", "extra-objects"]
+  ["quota-each", "quota-usage"],
+  ["reaction-minutes", "response-minutes"],
+  ["tenants", "extra-objects"],
+  ["upgrade-first", "upgrade-strategy"]
 ]);
 
 /** Standard words, by released word. */
@@ -31,6 +36,9 @@ const standardWords: ReadonlyMap<string, Words> = new Map([
   ["etcd-nodes", nodeWords],
   ["observability-nodes", nodeWords],
   ["controller-nodes", nodeWords],
+  ["connection", {steady: "reliable", unsteady: "intermittent"}],
+  ["layout", {multi: "centralized"}],
+  ["upgrade-first", {part: "staged"}],
   ["fail-on", {advice: "soft"}],
   ["own-costs", {licences: "licenses"}],
   ["prices", priceWords],

@@ -26,7 +26,7 @@ export const growthFields = {
   milestones: field("Growth", "Milestones", {type: "milestones", most: 120}, [])`
     Each milestone has a date, a cluster count and an optional machine count. If you omit the machine count, the current average cluster size is used.`,
   start: field("Growth", "Start date", {type: "date"}, "auto")`
-    Date on which the fleet has its initial size. Auto uses the first day of next month, or of the month after new servers are delivered.`,
+    Start date of the forecast. Auto uses the first day of next month. If the plan buys servers, Auto uses the first day of the month after delivery.`,
   startsOnDelivery: field("Growth", "Start after server delivery", toggle, true)`
     If the plan buys servers, start the forecast after they are delivered. A forecast with a target cluster count or milestones starts next month regardless.`,
   horizon: field("Growth", "Planning horizon", wholeFrom(1, 120, "months"), 36)`

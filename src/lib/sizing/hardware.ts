@@ -170,7 +170,7 @@ export function targetsByDemand(targets: readonly TargetValues[], demand: Demand
       ceil({disk writes per etcd write}${rule("etcd-ios-per-write")}
       × {peak writes/s}${demand.peakWritesPerSecond.likely}))`;
     const reason =
-      "The highest published requirement for this fleet size, or etcd's write load during an upgrade if that is higher";
+      "The highest published requirement for this fleet size (excluding the unofficial guides), or etcd's write load during an upgrade if that is higher";
     return {...target, value, reason};
   });
 }

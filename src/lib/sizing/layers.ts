@@ -169,7 +169,7 @@ export function askedLayers({management, demand}: Fleet, context: Context): Bill
     isGlobal
       ? globalLine("federation-controller", "Federation controller", control)
       : globalLine("fleet-control-plane", "Fleet control plane", control),
-    globalLine("fleet-workers", "Fleet workers", workers),
+    globalLine("fleet-workers", "Fleet controller workers", workers),
     ...(isGlobal && scenario.centraliseMetrics ? hubLines(management, demand(), context) : [])
   ];
 }

@@ -25,7 +25,7 @@ export const workloadFields = {
     Services in this cluster. Auto assumes one per 15 pods.`,
   requests: field("control-plane", "API request rate", decimalFrom(0, 10_000_000, "requests/s"), "auto")`
     Requests per second across all API servers. Auto assumes 2 per node.`,
-  cacheHit: field("control-plane", "Cache hit rate", percent, 80)`
+  cacheHit: field("control-plane", "API server cache hit rate", percent, 80)`
     Percentage of reads that the API servers serve from cache.`,
   churn: field("control-plane", "Pod churn", decimalFrom(0, 100_000, "pods/s"), "auto")`
     Pods created or deleted per second. Auto scales the Kubernetes threshold of 20 per second at 150,000 pods.`,
@@ -33,9 +33,9 @@ export const workloadFields = {
     Store events in a dedicated etcd cluster.`,
   schedulerCalls: field("scheduler", "Scheduler QPS limit", decimalFrom(1, 100_000, "calls/s"), 50)`
     The clientConnection.qps value in KubeSchedulerConfiguration.`,
-  nodesToAdd: field("nodes", "Nodes to add", nodesChanged, 100)`
+  nodesToAdd: field("nodes", "Nodes added per scale-up", nodesChanged, 100)`
     Additional nodes required for a burst of pods.`,
-  nodesToRemove: field("nodes", "Nodes to remove", nodesChanged, 10)`
+  nodesToRemove: field("nodes", "Nodes removed per scale-down", nodesChanged, 10)`
     Nodes that are no longer needed after the burst.`,
   nodeMask: field("addresses", "Node CIDR mask size", wholeFrom(16, 30, ""), 24)`
     Prefix length of each node's pod CIDR. A /24 provides 254 addresses.`,
@@ -67,19 +67,19 @@ export const workloadFields = {
     How long this cluster's Prometheus retains samples.`,
   traced: field("tracing", "Trace sampling rate", percent, 1)`
     Percentage of fast, successful requests that are traced.`,
-  errors: field("tracing", "Error rate", percent, 0.5)`
+  errors: field("tracing", "Failed requests (all traced)", percent, 0.5)`
     Percentage of requests that fail. All failed requests are traced.`,
-  slow: field("tracing", "Slow request rate", percent, 0.5)`
+  slow: field("tracing", "Requests over 1 s (all traced)", percent, 0.5)`
     Percentage of requests that take longer than one second. All slow requests are traced.`,
   packedNow: field("cost", "Current node utilization", percent, 40)`
     Pod requests as a percentage of node capacity.`,
   packedTarget: field("cost", "Target node utilization", {...percent, min: 1}, 70)`
-    Utilization after bin packing. The orchestration scaling notes recommend at least 70%.`,
+    Utilization after bin packing. An unofficial scaling guide recommends at least 70%.`,
   spotShare: field("cost", "Spot-eligible nodes", percent, 30)`
     Percentage of nodes whose workloads tolerate interruption.`,
   spotSaving: field("cost", "Spot discount", percent, 70)`
-    Savings on a spot instance compared with a regular instance. The orchestration scaling notes cite 70%.`,
-  members: field("federation", "Member clusters", wholeFrom(1, 50_000, "clusters"), 100)`
+    Savings on a spot instance compared with a regular instance. An unofficial scaling guide cites 70%.`,
+  members: field("federation", "Clusters in the federation", wholeFrom(1, 50_000, "clusters"), 100)`
     Number of clusters of this size in a federation.`
 } satisfies Record<string, NumberField | SwitchField>;
 

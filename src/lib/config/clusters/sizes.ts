@@ -36,7 +36,7 @@ export function clusterSizes({scenario}: Pick<Plan, "scenario">): ClusterSize[] 
   const mean = machines / clusters;
   const ownMachines = largestOdd(Math.min(controlPlaneMachines, Math.floor(mean)));
   const workers = Math.max(0, Math.round(mean - ownMachines));
-  const why = `Based on the average cluster size: ${formatCount(machines, "machines")} / ${formatCount(clusters, "clusters")}`;
+  const why = `The average workload cluster has ${formatCount(ownMachines, "control plane machines")} and ${formatCount(workers, "workers")}`;
   const shape = {controlPlaneMachines: ownMachines, workers, machineDeployments};
   return [sizeOf({id: "cluster", title: "a workload cluster", why}, shape)];
 }

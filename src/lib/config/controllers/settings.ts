@@ -8,6 +8,7 @@ import {inNumbers} from "../../model/value.js";
 import {constantRowOf, limitRowOf} from "../../sizing/context.js";
 import {paceOf, perSync, qpsFor, workersFor} from "../../sizing/controllers.js";
 import {controllersAt} from "../../sizing/limit-use.js";
+import {formatShort} from "../../text/format.js";
 import type {ConfigValue} from "../config-file.js";
 import {type ConfigContext, largestDemand, sixDigits} from "../context.js";
 import {defaultOf, flagOf, isDeprecated, isKnown, rangesOf, scaledDefault, setting} from "../flags.js";
@@ -32,8 +33,7 @@ function cacheSettings(shipped: ShippedManager, context: ConfigContext): ConfigV
     .map((name) => {
       const given = defaultNumber(name, shipped, context);
       const scaled = scaledDefault(shipped, "--clustercache-concurrency", context) ?? given;
-      const why =
-        scaled > given ? atLeast(String(given), scaled) : "The default, which matches the other concurrency settings";
+      const why = scaled > given ? atLeast(scaled) : "The default, which matches the other concurrency settings";
       return setting(context, {component, name, value: Math.max(given, scaled), why, source: "capi"});
     });
 }
@@ -45,7 +45,7 @@ function syncSettings(shipped: ShippedManager, context: ConfigContext): ConfigVa
   const {syncPeriodMin} = context.plan.scenario;
   const limit = syncLimit(shipped, context);
   if (limit) {
-    const why = `min(${syncPeriodMin}, ${limit.minutes}). ${limit.reason}`;
+    const why = `Capped at ${limit.minutes} minutes instead of the planned ${syncPeriodMin}. ${limit.reason}`;
     return [setting(context, {component, name, value: `${limit.minutes}m`, why, source: limit.source})];
   }
   const restart = largestDemand(context).controllers.find(({id}) => id === shipped.manager)?.tunedRestartMinutes;
@@ -53,7 +53,7 @@ function syncSettings(shipped: ShippedManager, context: ConfigContext): ConfigVa
   const longest = inNumbers(() => ruleValue(context.catalog, "longest-sync-period"));
   if (catchUp > syncPeriodMin && longest > syncPeriodMin) {
     const times = configRule(context, "sync-period-restarts");
-    const why = `min(${longest}, ${times} × ${catchUp}) minutes. The controller needs ${catchUp} minutes to catch up after a restart, and must finish before the next resync`;
+    const why = `The controller needs ${catchUp} minutes to catch up after a restart, and must finish before the next resync. The period is ${times} times that long, up to ${longest} minutes. Formula: min(${longest}, ${times} × ${catchUp})`;
     const value = `${Math.min(longest, times * catchUp)}m`;
     return [setting(context, {component, name, value, why, source: "headroom"})];
   }
@@ -96,14 +96,13 @@ function concurrencyOf(row: CapiDefault, shipped: ShippedManager, context: Confi
   const scaled = scaledDefault(shipped, name, context);
   const isScaled = scaled !== undefined && scaled > needed.value;
   const value = isScaled
-    ? {value: scaled, why: atLeast(needed.formula, scaled)}
+    ? {value: scaled, why: atLeast(scaled)}
     : {value: needed.value, why: needed.why, explain: needed.explain};
   return setting(context, {component, name, source: row.source, ...value});
 }
 
 interface Workers {
   readonly value: number;
-  readonly formula: string;
   readonly why: string;
   readonly explain?: string | undefined;
 }
@@ -113,8 +112,7 @@ function enoughToCreate(needed: Workers, {component, reconciler, flag}: CapiDefa
   const atOnce = createdAtOnce(context);
   const makesMachines = countedBy(component, reconciler, context) === "machine" || flag === ONE_FOR_ALL;
   if (!makesMachines || atOnce <= needed.value) return needed;
-  const formula = `max(${atOnce}, ${needed.formula})`;
-  return {value: atOnce, formula, why: `${formula}. One worker per machine that the provider creates concurrently`};
+  return {value: atOnce, why: `One worker per machine that the provider creates concurrently`};
 }
 
 function workersOf(id: string, given: number, shipped: ShippedManager, context: ConfigContext): Workers {
@@ -123,13 +121,13 @@ function workersOf(id: string, given: number, shipped: ShippedManager, context: 
   const rate = reconciler?.perSecond ?? providerRate(id, shipped, context);
   if (rate === undefined) {
     const why = `The default of ${given}. Nothing in the plan requires more`;
-    return {value: given, formula: String(given), why};
+    return {value: given, why};
   }
-  const {value, formula} = workersAt(rate / instancesOf(shipped, context), given, context);
+  const {value, formula, load} = workersAt(rate / instancesOf(shipped, context), given, context);
   const isPlans = reconciler && isPlansVersion(shipped, context) && value === reconciler.concurrency.likely;
   const path = `demand.managementClusters.${cluster}.reconcilers.${id}.concurrency.likely`;
-  const why = `${formula}. Reconciles per second × seconds per reconcile / target utilization, and at least the default`;
-  return {value, formula, why, explain: isPlans ? path : undefined};
+  const why = `Enough workers for ${load}, and at least the default of ${given}. Formula: ${formula}`;
+  return {value, why, explain: isPlans ? path : undefined};
 }
 
 /** One flag for all reconcilers should not be what keeps the maker of machines from its concurrent creations. */
@@ -139,7 +137,7 @@ function soleConcurrency(component: CapiComponent, name: string, given: number, 
     component,
     name,
     value: Math.max(given, atOnce),
-    why: `max(${given}, ${atOnce}). The number of machines that ${factsNamed(component)?.maker?.name ?? "the provider"} creates concurrently, and at least the default`,
+    why: `Covers the ${atOnce} machines that ${factsNamed(component)?.maker?.name ?? "the provider"} creates concurrently, and is at least the default of ${given}`,
     source: "headroom"
   });
 }
@@ -161,7 +159,7 @@ function rateSettings(shipped: ShippedManager, context: ConfigContext): ConfigVa
       component,
       name: BURST,
       value: Math.max(times, 2 * rate.value),
-      why: `max(${times}, 2 × ${rate.value}). Twice the QPS limit, and at least the default`,
+      why: `Twice the QPS limit of ${rate.value}, and at least the default of ${times}`,
       source: "headroom"
     })
   ];
@@ -177,25 +175,26 @@ function rateOf(shipped: ShippedManager, context: ConfigContext) {
   const scaled = scaledDefault(shipped, QPS, context);
   const value = Math.max(needed, scaled ?? 0);
   const formula = qpsFor.write(String(given), sixDigits(calls), String(share));
-  const why = `${formula}. Requests per second / target utilization, and at least the default`;
+  const why = `Enough for ${formatShort(calls)} requests/s at ${share}% utilization, and at least the default of ${given}. Formula: ${formula}`;
   const isPlans = isPlansVersion(shipped, context) && value === controller?.tunedQps;
   return {
     value,
-    why: scaled !== undefined && scaled > needed ? atLeast(formula, scaled) : why,
+    why: scaled !== undefined && scaled > needed ? atLeast(scaled) : why,
     explain: isPlans ? `demand.managementClusters.${cluster}.controllers.${shipped.manager}.tunedQps` : undefined
   };
 }
 
-/** Says that a scale-tested default of a newer version is above what a formula gives. */
-const atLeast = (why: string, scaled: number) =>
-  `max(${scaled}, ${why}). Newer versions raised the default to ${scaled} after scale tests, so that is the minimum for the Medium scale tier and above`;
+/** Returns the reason for a value that comes from the scale-tested default of a newer version. */
+const atLeast = (scaled: number) =>
+  `Newer versions raised the default to ${scaled} after scale testing. The plan uses that value in the Medium scale tier and above`;
 
 function workersAt(rate: number, given: number, context: ConfigContext) {
   const seconds = constantRowOf("seconds-per-reconcile", context.catalog).likely;
   const busy = inNumbers(() => ruleValue(context.catalog, "workers-busy"));
   return {
     value: workersFor.apply(given, rate, seconds, busy),
-    formula: workersFor.write(String(given), sixDigits(rate), String(seconds), String(busy))
+    formula: workersFor.write(String(given), sixDigits(rate), String(seconds), String(busy)),
+    load: `${formatShort(rate)} reconciles/s of ${seconds} s each at ${busy}% utilization`
   };
 }
 
@@ -212,14 +211,14 @@ const countedBy = (component: CapiComponent, id: string, {tables}: ConfigContext
 function hostWorkers(shipped: ShippedManager, context: ConfigContext) {
   // it looks at one host for each machine, whatever the sync period
   const perSecond = largestDemand(context).machines / configRule(context, "bmo-poll-seconds");
-  const {value, formula} = workersAt(perSecond / instancesOf(shipped, context), 0, context);
+  const {value, load} = workersAt(perSecond / instancesOf(shipped, context), 0, context);
   const [fewest, most] = [configRule(context, "bmo-fewest-workers"), configRule(context, "bmo-default-workers")];
   if (value <= fewest) {
-    const why = `0 selects the default of at least ${fewest} workers. The plan requires only ${formula}`;
+    const why = `0 selects the default of at least ${fewest} workers. The plan requires only ${value}`;
     return {value: 0, why};
   }
   const limit = hostsAtOnce(context) - 1;
-  const why = `min(${limit}, max(${most}, ${formula})). At least the highest possible default (on a node with ${most} CPUs), but fewer than the number of hosts that Ironic provisions concurrently`;
+  const why = `The default (0) selects up to ${most} workers based on CPU count. The plan needs ${value} for ${load}. It sets at least ${most}, but stays below Ironic's limit of ${limit + 1} concurrent provisions`;
   return {value: Math.min(limit, Math.max(most, value)), why};
 }
 
@@ -354,7 +353,7 @@ function settingsOf(kind: Kind, shipped: ShippedManager, context: ConfigContext,
       of: row.deployment,
       name: `spec.template.spec.containers.resources.${end}.${key}`,
       value: `${amount}${unit}`,
-      why: `${why}, rounded up to a multiple of ${configRule(context, kind.step)}${unit}. ${basis}${share}${ofNode}${lentBy(from?.id, component)}`,
+      why: `${basis}${share}${ofNode}${lentBy(from?.id, component)}. Formula: ${why}, rounded up to a multiple of ${configRule(context, kind.step)}${unit}`,
       source: "headroom",
       explain: `${path}.${from?.id}.${figure}.${level}`
     });

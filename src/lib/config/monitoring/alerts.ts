@@ -5,7 +5,7 @@ import type {Metric} from "../../catalog/vocabulary.js";
 import {isMetricAvailable} from "../../plan/plan.js";
 import {rollout} from "../../rollout/rollout.js";
 import {withWindows} from "../../sizing/targets.js";
-import {lowerFirst} from "../../text/format.js";
+import {formatShort, lowerFirst} from "../../text/format.js";
 import {excludeForwardedSeries} from "../../text/promql.js";
 import {batchTimes} from "../clusters/creation.js";
 import {type ConfigFile, type ConfigValue, plannedValue} from "../config-file.js";
@@ -52,7 +52,7 @@ function ruleOf(row: AlertRow, context: FleetContext) {
   const found = inTable === undefined ? undefined : thresholds[row.id]?.(context, inTable);
   const written = {
     value: inTable ?? "any match",
-    why: `Same for every plan. Source section: ${row.section}`,
+    why: "Fixed alert threshold that does not depend on fleet size",
     source: row.source
   };
   return {
@@ -110,7 +110,7 @@ function quotaShare(context: FleetContext): Threshold | undefined {
 function peerLatency(context: FleetContext, inTable: number): Threshold {
   const {rttMs} = context.plan.scenario;
   const times = configRule(context, "peer-rtt-times");
-  const why = `max(${inTable}, ${times} × ${rttMs} / 1000) seconds. Based on the plan's RTT between etcd members`;
+  const why = `In seconds: ${times} times the ${rttMs} ms RTT between etcd members, and at least ${inTable}`;
   return {value: Math.max(inTable, (times * rttMs) / 1_000), why, source: "S000", explain: "scenario.rttMs"};
 }
 
@@ -118,7 +118,7 @@ function peerLatency(context: FleetContext, inTable: number): Threshold {
 function queueDepth(context: FleetContext, inTable: number): Threshold {
   const concurrencies = largestDemand(context).reconcilers.map(({concurrency}) => Math.ceil(concurrency.likely));
   const most = Math.max(...concurrencies);
-  const why = `max(${inTable}, ${most}). At least the highest reconcile concurrency in the plan`;
+  const why = `The highest reconcile concurrency in the plan (${most}), and at least ${inTable}`;
   return {value: Math.max(inTable, most), why, source: "S001"};
 }
 
@@ -138,15 +138,16 @@ function clusterAge(context: FleetContext): Threshold {
 /** A batch is created once, however many of a cluster's machines start one after the other. */
 function ageAfter(starts: number, who: string, context: FleetContext): Threshold {
   const {start, batch, source} = batchTimes(context);
-  const why = `ceil(${sixDigits(batch)} + ${starts} × ${start}) × 60 seconds. The time to create the slowest rollout batch, plus ${starts} sequential machine startups (${who})`;
-  return {value: Math.ceil(batch + starts * start) * 60, why, source};
+  const minutes = Math.ceil(batch + starts * start);
+  const why = `${minutes} minutes, in seconds. Allows ${formatShort(batch)} min to create a batch of machines, plus ${starts} consecutive startups of ${start} min each (${who})`;
+  return {value: minutes * 60, why, source};
 }
 
 /** A batch of the rollout is meant. */
 function largestBatch({plan, catalog}: FleetContext, inTable: number): Threshold {
   const sizes = rollout(plan, catalog).batches.phases.filter(({batches}) => batches > 0);
   const most = Math.max(...sizes.map(({size}) => size));
-  const why = `max(${inTable}, ${most}). High enough that the largest rollout batch does not trigger the alert`;
+  const why = `High enough that the largest rollout batch (${most}) does not trigger the alert, and at least ${inTable}`;
   return {value: Math.max(inTable, most), why, source: "S001"};
 }
 
@@ -170,7 +171,7 @@ const grown = (count: number, growth: number) => Math.ceil(count * growth - 1e-9
 function series(context: FleetContext): Threshold {
   const {id, series: demand} = largestDemand(context);
   const growth = configRule(context, "alert-growth");
-  const why = `ceil(${growth} × ${sixDigits(demand.high)}). Slightly above the plan's high estimate of the series count`;
+  const why = `Slightly above the plan's high estimate of the series count. Formula: ceil(${growth} × ${sixDigits(demand.high)})`;
   return {
     value: grown(demand.high, growth),
     why,

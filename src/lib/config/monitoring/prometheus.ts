@@ -228,7 +228,7 @@ function rateOf(context: FleetContext) {
   const each = Math.ceil(series.high / clusters);
   const needed = each / scrapeSeconds / SAMPLES_A_REQUEST;
   const value = Math.max(LEAST_A_SECOND, Math.ceil(HEADROOM * needed));
-  const why = `max(${LEAST_A_SECOND}, ${HEADROOM} × ${each} / ${scrapeSeconds} / ${SAMPLES_A_REQUEST}). Requests per second per cluster, based on its series count`;
+  const why = `Requests per second per cluster. Allows ${HEADROOM} times the rate needed to send ${each} series every ${scrapeSeconds} s at ${SAMPLES_A_REQUEST} samples per request, and at least ${LEAST_A_SECOND}`;
   return plannedValue({name: "limit_req", component: "prometheus", value, why, source: "headroom"});
 }
 

@@ -104,16 +104,22 @@ function priceNames(book: PriceBook | undefined): Option[] {
 }
 
 export const amountForms: Readonly<Record<BoxesKey | ListKey, Form>> = {
-  free: boxesForm("free", "Unused N+1 capacity in each region. All values are optional."),
+  free: boxesForm("free", "Free capacity in each region with one host down (N+1). All values are optional."),
   machineSizes: boxesForm(
     "machineSizes",
     "Used for quotas and licenses. The defaults are 8 vCPU and 32 GiB per worker, and half of that per control plane machine."
   ),
-  hostedFigures: boxesForm("hostedFigures", "Per hosted control plane. An empty box uses the published value."),
+  hostedFigures: boxesForm(
+    "hostedFigures",
+    "Leave a field blank to use the published value for the control plane type."
+  ),
   tenants: boxesForm("tenants", "Additional objects that the management cluster stores for each workload cluster."),
-  ownTenant: boxesForm("ownTenant", "Load from your own operators. An empty box uses an estimate."),
-  ownNodes: boxesForm("ownNodes", "Your running management cluster. A health check snapshot fills in these values."),
-  measured: boxesForm("measured", "Measured value divided by predicted value. An empty box means 1."),
+  ownTenant: boxesForm("ownTenant", "Load from your own operators. Leave a field blank to use an estimate."),
+  ownNodes: boxesForm(
+    "ownNodes",
+    "Enter the nodes in your current management cluster, or load a snapshot on the Health check page."
+  ),
+  measured: boxesForm("measured", "Measured value divided by predicted value. Blank fields default to 1."),
   licences: boxesForm("licences", "USD per year. One core equals 2 vCPU."),
   ownCosts: boxesForm("ownCosts", "USD per month, for costs that the price book does not cover."),
   oneTimeCosts: boxesForm("oneTimeCosts", "USD, for upfront costs that the price book does not cover."),
@@ -139,14 +145,14 @@ export const amountForms: Readonly<Record<BoxesKey | ListKey, Form>> = {
     noun: "usage override",
     nameLabel: "Quota",
     valueLabel: "Usage",
-    hint: "Usage per cluster or machine, if it differs from the provider's template. Enter 0 for a shared resource, such as a VPC.",
+    hint: "Quota consumed per cluster or machine, if it differs from the provider's default cluster template. Enter 0 for a shared resource, such as a VPC.",
     names: (context) => quotaNames(context, false)
   }),
   regionRtt: listForm("regionRtt", {
     noun: "region pair",
     nameLabel: "Regions",
     valueLabel: "RTT (ms)",
-    hint: "Other pairs are estimated from their distance.",
+    hint: "For region pairs that you do not list, RTT is estimated from distance.",
     names: regionPairs
   }),
   prices: listForm("prices", {

@@ -46,10 +46,10 @@ export const amountLabels = {
   },
   measured: Object.fromEntries(measurableFigures.map((name) => [name, demandFigures[name].label])),
   licences: {
-    fleetVcpu: "Per fleet worker vCPU",
-    fleetCore: "Per fleet worker core",
-    managementVcpu: "Per management vCPU",
-    managementCore: "Per management core"
+    fleetVcpu: "Per worker vCPU (workload clusters)",
+    fleetCore: "Per worker core (workload clusters)",
+    managementVcpu: "Per vCPU (management clusters)",
+    managementCore: "Per core (management clusters)"
   },
   ownCosts: {
     licences: "Licenses",

@@ -150,7 +150,7 @@ const isByShare = (rows: readonly Row[]): boolean => rows[0]?.unit !== "clusters
 const environmentsForm: Form = {
   label: fields.environments.label,
   layout: "cards",
-  hint: () => "List production first. Each environment gets its own management clusters unless it shares them.",
+  hint: () => "List production first. By default, each environment gets its own management clusters.",
   list: {
     noun: "environment",
     most: fields.environments.most,
@@ -231,7 +231,8 @@ function milestoneRow({date, clusters, machines}: Milestone): Row {
 const milestonesForm: Form = {
   label: fields.milestones.label,
   layout: "table",
-  hint: () => "Type them in date order, or paste a table. Without a machine count, clusters keep their current size.",
+  hint: () =>
+    "Enter a date and cluster count per milestone, in date order, or paste a table. If you omit the machine count, the average cluster size stays the same.",
   list: {noun: "milestone", most: fields.milestones.most, add: (rows) => [...rows, {}]},
   columns: () => [
     {name: "date", label: "Date", placeholder: "YYYY-MM", width: 1.3},
@@ -303,7 +304,7 @@ const residencyForm: Form = {
   columns: ({scenario}) => [
     {
       name: "regions",
-      label: "Manage these regions only from within the region",
+      label: "Require in-region management for",
       control: "checkboxes",
       options: optionsOf(scenario.regions.map(({name}) => name)),
       width: "full"
