@@ -135,7 +135,7 @@ function extrapolated(plan: Unnoticed, sized: readonly SizedPart[], catalog: Cat
   const notices = groups(passed, ({measuredUnit}) => measuredUnit ?? "").map(([unit, rows]) => {
     const {value = 0, source = ""} = rows[0] ?? {};
     const here = formatQuantity(Math.round(value), unit === "database MB" ? "MB of etcd data" : unit);
-    const figures = rows.map(({label}) => lowerFirst(label));
+    const figures = rows.map(({label}) => (label.startsWith("Ironic") ? label : lowerFirst(label)));
     const [least = 0, most = 0] = extent(rows, ({measuredTo}) => measuredTo);
     const fillings = {here, figures, count: figures.length, least, most: most > least && most};
     return notice(catalog, `extrapolated/${figures.length > MOST_NAMED ? "many" : "few"}`, fillings, {source});

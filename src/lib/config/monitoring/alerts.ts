@@ -5,7 +5,7 @@ import type {Metric} from "../../catalog/vocabulary.js";
 import {isMetricAvailable} from "../../plan/plan.js";
 import {rollout} from "../../rollout/rollout.js";
 import {withWindows} from "../../sizing/targets.js";
-import {formatShort, lowerFirst} from "../../text/format.js";
+import {formatCount, formatShort, lowerFirst} from "../../text/format.js";
 import {excludeForwardedSeries} from "../../text/promql.js";
 import {batchTimes} from "../clusters/creation.js";
 import {type ConfigFile, type ConfigValue, plannedValue} from "../config-file.js";
@@ -139,7 +139,7 @@ function clusterAge(context: FleetContext): Threshold {
 function ageAfter(starts: number, who: string, context: FleetContext): Threshold {
   const {start, batch, source} = batchTimes(context);
   const minutes = Math.ceil(batch + starts * start);
-  const why = `${minutes} minutes, in seconds. Allows ${formatShort(batch)} min to create a batch of machines, plus ${starts} consecutive startups of ${start} min each (${who})`;
+  const why = `Equals ${formatCount(minutes, "minutes")}. Allows ${formatShort(batch)} min to create a batch of machines, plus ${starts} consecutive startups of ${start} min each (${who})`;
   return {value: minutes * 60, why, source};
 }
 
