@@ -87,7 +87,7 @@ export function formatExplained({value, unit, terms}: {value: number; unit: stri
 
 /** Minutes without their unit: whole ones from ten on. */
 export function formatMinutes(minutes: number): string {
-  return formatNumber(minutes >= 10 ? Math.round(minutes) : minutes);
+  return formatNumber(minutes >= 10 ? Math.round(minutes) : Number(minutes.toPrecision(2)));
 }
 
 /** Formats whole dollars: "$1,234". */
