@@ -87,7 +87,7 @@ function describePrepayments({value: options, currency}: Background<readonly Com
   const residuals = prepaid
     .filter(({residualValue}) => residualValue > 1)
     .map(({commitment, residualValue}) => `${formatMoney(residualValue, currency)} (${commitmentWords[commitment]})`);
-  const timing = "Annual totals count each prepayment in the year it is paid, including the upfront payment.";
+  const timing = "Annual totals include the initial prepayment and each renewal in the year it is paid.";
   if (!residuals.length) return timing;
-  return `${timing} The TCO includes prepayments for use after ${dateText(first.money.until)}: ${formatList(residuals)}.`;
+  return `${timing} The TCO includes prepayments for usage after ${dateText(first.money.until)}: ${formatList(residuals)}.`;
 }

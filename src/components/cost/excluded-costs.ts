@@ -39,7 +39,7 @@ export function excludedCosts({input, plan, catalog, currency}: LivePlan): HTMLE
     "div",
     "two",
     el("div", "", table("Excluded costs: enter an amount to include it", excluded, {few: excluded.length})),
-    el("div", "", table("Platform licenses: enter the price for the unit that your vendor bills by", licenses))
+    el("div", "", table("Platform licenses: enter a price for your vendor's billing unit", licenses))
   );
 }
 

@@ -77,10 +77,10 @@ function describeMonthly({plan: {cost, scenario}}: LivePlan): string {
 }
 
 function describeAmortized({plan: {scenario}, catalog: {prices}, currency}: LivePlan, spread: number): string {
-  if (!spread || !prices) return "Same as monthly, because nothing is prepaid";
-  const what = scenario.priceBook === "onprem" ? "hardware" : "prepayments";
+  if (!spread || !prices) return "Same as OpEx, because nothing is prepaid";
+  const what = scenario.priceBook === "onprem" ? "hardware depreciation" : "prepayments";
   const term = formatCount(prepaidMonths(scenario, prices), "months");
-  return `Monthly plus ${formatAmount(spread, currency)} for ${what}, spread over ${term}`;
+  return `OpEx plus ${formatAmount(spread, currency)}/month in ${what} (over ${term})`;
 }
 
 function tcoFigure({live, baseline, forecast, baselineForecast}: CostView): HTMLElement {
@@ -99,13 +99,13 @@ function tcoFigure({live, baseline, forecast, baselineForecast}: CostView): HTML
   return figure(
     tcoLabel(money.months),
     [value, change],
-    growth || `Until ${until}, without growth`,
-    depreciation > 0 && `Includes ${formatMoney(depreciation, currency)} depreciation`
+    growth || `Through ${until}, with no growth`,
+    depreciation > 0 && `Includes ${formatMoney(depreciation, currency)} in depreciation`
   );
 }
 
 function budgetFigure({currency}: LivePlan, budget: Background<number | undefined> | undefined): HTMLElement {
   const usd = budget?.value;
   const value = usd === undefined ? "…" : el("a", {href: "#uncertainty"}, formatMoney(usd, currency));
-  return figure("P90 budget", value, "The TCO stays below this in 90% of simulations");
+  return figure("P90 budget", value, "90% chance that the TCO stays below this amount");
 }

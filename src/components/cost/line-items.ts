@@ -1,12 +1,16 @@
 /** Lists every priced line as quantity × unit price, in the display currency. */
 
-import {foldCosts, inWholeUsd} from "../../lib/cost/cost.js";
+import type {Catalog} from "../../lib/catalog/tables.js";
+import {roleName} from "../../lib/catalog/vocabulary.js";
+import {type CostLine, foldCosts, inWholeUsd} from "../../lib/cost/cost.js";
+import {kindName} from "../../lib/cost/pricing.js";
 import {costColumns} from "../../lib/export/cost-lines.js";
 import {formatAmount, formatFractionalAmount} from "../../lib/text/currency.js";
-import {formatNumber, formatPrice, formatUnitPrice, upperFirst} from "../../lib/text/format.js";
+import {formatCount, formatNumber, formatPrice, formatUnitPrice, upperFirst} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {cellsOf, number, table} from "../table.js";
+import {namePriceItem, priceSourceLink} from "./price-names.js";
 
 /** Unit prices below this keep up to six decimals, so that an hourly price can be checked. */
 const SMALL_PRICE = 10;
@@ -30,9 +34,9 @@ export function lineItems({plan, catalog, currency}: LivePlan): HTMLElement {
     const {line, path, month} = alike;
     const cells = cellsOf(columns, {line, alike, month: month.plan});
     return {
-      Component: upperFirst(String(cells.Component)),
+      Component: nameComponent(line, alike.count),
       Region: cells.Region,
-      Item: cells.Item,
+      Item: nameItem(String(cells.Item), line, catalog),
       Quantity: cells.Quantity,
       Unit: cells.Unit,
       "Unit price": number(
@@ -42,7 +46,7 @@ export function lineItems({plan, catalog, currency}: LivePlan): HTMLElement {
       ),
       "Amortized monthly": number(amounts[index], `${path}.month.plan`, writeAmount),
       "As of": cells["As of"],
-      Source: sourceLink(line.source)
+      Source: priceSourceLink(line.source, catalog)
     };
   });
 
@@ -50,12 +54,24 @@ export function lineItems({plan, catalog, currency}: LivePlan): HTMLElement {
   const discount = hasDiscount
     ? ` Unit prices are net of your ${formatNumber(scenario.discountPercent)}% discount.`
     : "";
-  return table(`Amortized monthly cost is quantity × unit price.${discount}`, rows, {
-    total: {Component: "Total", "Amortized monthly": number(total, "cost.month.plan", writeAmount)}
-  });
+  return table(
+    `Amortized monthly cost is quantity × unit price, rounded so that the rows add up to the total.${discount}`,
+    rows,
+    {
+      total: {Component: "Total", "Amortized monthly": number(total, "cost.month.plan", writeAmount)}
+    }
+  );
 }
 
-export function sourceLink(source: string): HTMLElement | string {
-  if (source === "scenario" || source === "own") return "Entered by you";
-  return el("a", {href: `./measurements.html#${source}`}, source);
+/** Returns, for example, "Control plane (mc1)", or "Control plane (6 management clusters)" for lines that share a row. */
+function nameComponent({role, kind, managementCluster}: CostLine, count: number): string {
+  const name = upperFirst(role ? roleName(role) : kindName(kind));
+  if (!role || !managementCluster) return name;
+  return `${name} (${count > 1 ? formatCount(count, "management clusters") : managementCluster})`;
+}
+
+/** Replaces the price key in an item's description. The exported columns write the key "gp3/capacity" as "gp3, capacity". */
+function nameItem(description: string, {item}: CostLine, {prices}: Catalog): string {
+  if (!prices || !item.includes("/")) return description;
+  return description.replace(item.replace("/", ", "), namePriceItem(item, prices));
 }

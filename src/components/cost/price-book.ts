@@ -1,13 +1,22 @@
 /** The price book with a field to override each price. It stays in USD, the currency of its sources. */
 
-import {filterPrices, priceDoubt, priceEntries, priceFilters, priceUse} from "../../lib/cost/own-prices.js";
-import {formatCount, formatExact, formatNumber} from "../../lib/text/format.js";
+import {commitmentWords, type PriceBook} from "../../lib/catalog/price-books.js";
+import type {PriceRow} from "../../lib/catalog/price-schemas.js";
+import {
+  filterPrices,
+  type PriceEntry,
+  priceDoubt,
+  priceEntries,
+  priceFilters,
+  priceUse
+} from "../../lib/cost/own-prices.js";
+import {formatCount, formatExact, formatNumber, toThreeDigits} from "../../lib/text/format.js";
 import {amountBox, ownPriceBook, priceName} from "../amounts.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {table} from "../table.js";
 import {today} from "../today.js";
-import {sourceLink} from "./line-items.js";
+import {namePriceItem, priceSourceLink} from "./price-names.js";
 
 export interface PriceQuery {
   readonly filter: keyof typeof priceFilters;
@@ -20,7 +29,7 @@ const MAX_ROWS = 200;
 export function priceQueryInput(): HTMLElement & {readonly value: PriceQuery} {
   const options = Object.entries(priceFilters).map(([value, text]) => el("option", {value}, text));
   const filter = Object.assign(el("select", "", options), {value: "used"});
-  const search = el("input", {type: "search", placeholder: "m6i, object, 3yr…"});
+  const search = el("input", {type: "search", placeholder: "m6i, object storage, 3-year…"});
   const root = el("p", "row", el("label", "row", "Show", filter), el("label", "row", "Search prices", search));
   const read = () => ({filter: filter.value, search: search.value});
   return Object.defineProperty(root, "value", {get: read}) as typeof root & {readonly value: PriceQuery};
@@ -30,19 +39,18 @@ export function priceBookFiles({input, catalog: {prices}}: LivePlan): HTMLElemen
   return prices ? ownPriceBook(input, prices) : el("div", "");
 }
 
-export function priceTable(
-  {input, plan: {cost, scenario}, catalog: {prices}}: LivePlan,
-  query: PriceQuery
-): HTMLElement {
+export function priceTable({input, plan: {cost, scenario}, catalog}: LivePlan, query: PriceQuery): HTMLElement {
+  const {prices} = catalog;
   if (!prices || !cost) return el("div", "");
 
-  const entries = filterPrices(priceEntries(prices, today()), {...query, use: priceUse(scenario, prices, cost)});
+  const entries = filterPrices(listNamedPrices(prices), {...query, use: priceUse(scenario, prices, cost)});
   if (!entries.length) return el("p", "", "No prices match.");
 
   const rows = entries.slice(0, MAX_ROWS).map((entry) => ({
     Item: entry.what,
     "Applies to": entry.where,
     Default: formatExact(entry.usd),
+    "Low to high": describeRange(entry),
     "Your price": amountBox(input, "prices", entry.id, `Price of ${priceName(entry)}`, {
       unit: entry.unit,
       placeholder: String(entry.usd),
@@ -50,14 +58,42 @@ export function priceTable(
     }),
     Unit: entry.unit,
     "As of": el("span", entry.stale ? "stale-price" : "", entry.asOf ?? "undated"),
-    Source: sourceLink(entry.source),
+    Source: priceSourceLink(entry.source, catalog),
     Note: el("small", "", entry.note)
   }));
 
-  const count = entries.length > MAX_ROWS ? `The first ${MAX_ROWS} of ` : "";
+  const count = entries.length > MAX_ROWS ? `the first ${MAX_ROWS} of ` : "";
   const discount =
     scenario.discountPercent > 0 && prices.id !== "onprem"
       ? ` Your ${formatNumber(scenario.discountPercent)}% discount applies to the default list prices, but not to prices that you enter.`
       : "";
-  return table(`${count}${formatCount(entries.length, "prices")} in USD.${discount}`, rows);
+  return table(`Showing ${count}${formatCount(entries.length, "prices")} (USD).${discount}`, rows);
+}
+
+/** Returns the price book's entries with names instead of keys, so that the search finds what the table shows. */
+function listNamedPrices(book: PriceBook): PriceEntry[] {
+  const rows = new Map([...book.instances, ...book.services].map((row) => [row.id, row]));
+  return priceEntries(book, today()).map((entry) => {
+    const row = rows.get(entry.id);
+    if (!row) return entry;
+
+    const where = row.term ? entry.where.replace(row.term, commitmentWords[row.term]) : entry.where;
+    const notes = [row.note, describeDerivation(row, rows.get(row.ratioOf), book)];
+    return {...entry, what: namePriceItem(row.item, book), where, note: notes.filter(Boolean).join(". ")};
+  });
+}
+
+/** Returns, for example, "Calculated as 1.11× the us-east-1 price", or "" if the price is not derived from another. */
+function describeDerivation(row: PriceRow, base: PriceRow | undefined, book: PriceBook): string {
+  if (row.ratio === null || !base) return "";
+
+  const region = base.region !== row.region && base.region !== "all" && base.region;
+  const term = base.term !== row.term && base.term && commitmentWords[base.term].replace("on demand", "on-demand");
+  const item = base.item !== row.item && `of ${namePriceItem(base.item, book)}`;
+  const price = [region, term, "price", item].filter(Boolean).join(" ");
+  return `Calculated as ${formatExact(toThreeDigits(row.ratio))}× the ${price}`;
+}
+
+function describeRange({span}: PriceEntry): string {
+  return span && span.low !== span.high ? `${formatExact(span.low)} to ${formatExact(span.high)}` : "";
 }

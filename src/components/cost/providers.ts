@@ -40,7 +40,14 @@ export function providerComparison(result: Background<readonly ProviderOption[]>
       kind: option === own ? "selected" : undefined
     };
   });
-  const headings = ["Provider", "Upfront", "Monthly", "Amortized monthly", label, "Amortized per CPU thread"];
+  const headings = [
+    "Provider",
+    "Upfront",
+    "Monthly",
+    "Amortized monthly",
+    label,
+    "Amortized monthly cost per CPU thread"
+  ];
 
   return el(
     "div",
@@ -54,12 +61,17 @@ export function providerComparison(result: Background<readonly ProviderOption[]>
 function describeAssumptions({plan: {scenario}, currency, value}: Background<readonly ProviderOption[]>): string {
   const residuals = value
     .filter(({residualValue}) => residualValue > 1)
-    .map(({book, residualValue}) => `${formatMoney(residualValue, currency)} (${priceBookNames[book]})`);
+    .map(({book, residualValue}) => {
+      const amount = formatMoney(residualValue, currency);
+      return book === "onprem"
+        ? `The on-premises TCO includes the full server price, of which ${amount} is undepreciated at the end of the period.`
+        : `The ${priceBookNames[book]} TCO includes ${amount} prepaid for usage after the planning horizon.`;
+    });
   const notes = [
-    "Each row prices the same fleet and growth, and the on-premises TCO includes hardware.",
+    "All rows assume the same fleet and growth. On-premises costs include hardware.",
     scenario.discountPercent > 0 && `Your ${formatNumber(scenario.discountPercent)}% discount applies to every cloud.`,
-    residuals.length > 0 && `The TCO includes payments for use beyond the planning horizon: ${formatList(residuals)}.`,
-    value.some(({unpriced}) => unpriced) && "A plus sign marks a TCO that lacks some prices."
+    ...residuals,
+    value.some(({unpriced}) => unpriced) && "A plus sign (+) means that some items are not priced."
   ];
   return notes.filter(Boolean).join(" ");
 }

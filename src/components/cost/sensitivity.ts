@@ -48,6 +48,13 @@ export function sensitivityAnalysis({value, currency}: Background<OutcomeAnswer 
     "div",
     "two",
     el("div", "", chart(title, plotOptions, bars.map(describeCost).join(" "))),
-    el("div", "", table("Parameter ranges: enter low~likely~high or a single value. Prices are in USD.", ranges))
+    el(
+      "div",
+      "",
+      table(
+        "Enter one value, or low, likely and high values separated by tildes, such as 2~4~6. Prices are in USD.",
+        ranges
+      )
+    )
   );
 }

@@ -41,13 +41,13 @@ export function unitCosts(live: LivePlan, marginal?: Background<MarginalCost | u
   const upfront = next && next.upfront >= 1 && formatAmount(next.upfront * currency.rate, currency);
   const notes = [
     next && describeMarginalCost(next),
-    upfront && `The larger plan costs ${upfront} more upfront.`,
+    upfront && `The upfront cost increases by ${upfront}.`,
     !isSpread(cost) && "The two columns are equal, because nothing is prepaid."
   ];
   return el(
     "div",
     "",
-    amountTable("Cost per workload cluster", ["Management cost", "Monthly", "Amortized monthly"], rows),
+    amountTable("Cost per workload cluster", ["Management plane cost", "Monthly", "Amortized monthly"], rows),
     el("p", next?.exceededLimit ? "warning" : "", whenCurrent(notes.filter(Boolean).join(" ")))
   );
 }

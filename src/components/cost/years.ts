@@ -52,7 +52,7 @@ export function costByYear(result: Background<DiscountedForecast>): HTMLElement 
     kind
   });
   const fleet: AmountRow = {
-    label: "Workload clusters in the last month",
+    label: "Workload clusters at end of period",
     cells: [...net.years.map(({clusters}) => formatNumber(clusters)), ""],
     kind: "memo"
   };
@@ -74,13 +74,16 @@ export function costByYear(result: Background<DiscountedForecast>): HTMLElement 
 
 function describeForecast({money, residualValue}: CostForecast, costs: AnnualCosts, currency: Currency): string {
   const until = dateText(money.until);
-  const bought = money.isOnHosts ? "server life" : "commitment terms";
+  const residual = formatMoney(residualValue, currency);
+  const residualNote = money.isOnHosts
+    ? `The TCO includes the full server price, of which ${residual} is still undepreciated in ${until}.`
+    : `The TCO includes ${residual} prepaid for usage after ${until}.`;
   const payments = formatAmount(costs.tco.total - costs.depreciation.total, currency);
   const notes = [
     money.lastMonth !== money.eachMonth &&
-      `The monthly payment reaches ${formatMoney(money.lastMonth, currency)} in ${until}.`,
-    money.depreciation > 0 && `Depreciation is a cost but not a payment. Total payments are ${payments}.`,
-    residualValue > 1 && `The TCO includes ${formatMoney(residualValue, currency)} for ${bought} beyond ${until}.`,
+      `Monthly OpEx reaches ${formatMoney(money.lastMonth, currency)} in ${until}.`,
+    money.depreciation > 0 && `Depreciation is a non-cash cost. Excluding it, total payments are ${payments}.`,
+    residualValue > 1 && residualNote,
     money.lacksNetwork && "Networking for the new servers is not included."
   ];
   return notes.filter(Boolean).join(" ");
