@@ -62,7 +62,7 @@ export async function exportBom(live: LivePlan): Promise<void> {
 export const groupingNames: Readonly<Record<Grouping, string>> = {
   tier: "By tier",
   region: "By region",
-  line: "All lines"
+  line: "All line items"
 };
 
 /** The choice outlives the table, which is rebuilt on every change. */
@@ -253,6 +253,9 @@ function reserveRow({reserve}: Forecast, columns: number): HTMLElement | undefin
   return el("tr", "reserve", el("td", {colspan: String(columns)}, text));
 }
 
+export const COST_ROUNDING_NOTE =
+  "Costs are rounded so that the rows add up to the total. As a result, identical rows can differ slightly.";
+
 /** @param namesServers whether to begin with the servers that are required today */
 export function bomFootnote({live: {plan, catalog}}: BomView, namesServers = true): HTMLElement {
   const {bought, cost} = plan;
@@ -261,9 +264,10 @@ export function bomFootnote({live: {plan, catalog}}: BomView, namesServers = tru
     "p",
     "footnote",
     servers && namesServers && [el("b", "", servers), " "],
-    servers && "Server cost is allocated to the tiers that run on the servers. ",
+    servers && "Server cost is split across the tiers. ",
     "IOPS and latency are the strictest per-disk targets in each row. ",
-    `Disks are rounded up to a multiple of ${DISK_STEP_GIB} GiB, and priced at their size before rounding. `,
-    "Amortized monthly adds hardware and prepayments, spread over their term."
+    `Disk sizes are rounded up to a multiple of ${DISK_STEP_GIB} GiB, but priced at the exact size. `,
+    "The amortized monthly cost includes hardware depreciation and prepaid commitments. ",
+    COST_ROUNDING_NOTE
   );
 }

@@ -113,7 +113,7 @@ const columnLabels: Labels = {
   by: "Basis",
   counts: "Counted objects",
   creating: "Calls per new machine",
-  dataMBTo: "Data, up to (MB)",
+  dataMBTo: "Data, maximum (MB)",
   decides: "Overrides the guides",
   demand: "Load",
   each: "Quota used per item",
@@ -125,8 +125,8 @@ const columnLabels: Labels = {
   flavour: "Type",
   for: "Duration",
   found: "Findings",
-  ingestTBPerDayFrom: "Ingest, from (TB/day)",
-  ingestTBPerDayTo: "Ingest, up to (TB/day)",
+  ingestTBPerDayFrom: "Ingest, minimum (TB/day)",
+  ingestTBPerDayTo: "Ingest, maximum (TB/day)",
   iopsAtLeast: "Minimum IOPS",
   isCheck: "Used for validation",
   isUse: "Measured usage",
@@ -151,8 +151,8 @@ const columnLabels: Labels = {
   nextGcMiB: "Next GC (MiB)",
   noun: "Counted unit",
   objectKB: "Object size (kB)",
-  objectKBFrom: "Object size, from (kB)",
-  objectKBTo: "Object size, up to (kB)",
+  objectKBFrom: "Object size, minimum (kB)",
+  objectKBTo: "Object size, maximum (kB)",
   objectTBHigh: "Object storage, high (TB)",
   objectTBLow: "Object storage, low (TB)",
   obsCores: "Observability cores",
@@ -208,7 +208,7 @@ const abbreviations: Labels = {
 };
 
 const units: Labels = {KB: "kB", MBps: "MB/s", Millicores: "millicores", Ms: "ms", Percent: "%", Seconds: "s"};
-const bounds: Labels = {Below: "below", From: "from", High: "high", Low: "low", To: "up to"};
+const bounds: Labels = {Below: "exclusive maximum", From: "minimum", High: "high", Low: "low", To: "maximum"};
 
 /** Matches a column name with an optional unit and bound, such as "memoryGiBLow". */
 const COLUMN_NAME = /^(.+?)(KB|MBps|[MG]i?B|TB|Millicores|Ms|Percent|Seconds)?(Below|From|High|Low|To)?$/;

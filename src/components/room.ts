@@ -19,9 +19,9 @@ export function roomTable(rows: readonly RoomRow[], until?: string, limits: Plan
     const {now, later, enough, until: ends} = roomCells(row);
     const full = part(1, 1);
     const [used = "", capacity = ""] = now.split(" of ");
-    const isExplained = limits.some(
-      (one) => one.id === row.id && one.demand === row.used && one.usable === row.capacity
-    );
+    const isExplained =
+      capacity !== "" &&
+      limits.some((one) => one.id === row.id && one.demand === row.used && one.usable === row.capacity);
     return {
       Resource: html`${row.name} <small>${row.note}</small>`,
       " ": html`<span class="meter" aria-hidden="true" style=${{"--full": full}}><i class="later" style=${{width: part(row.later ?? 0, row.capacity)}}></i><i style=${{width: part(row.used, row.capacity)}}></i></span>`,
@@ -32,7 +32,9 @@ export function roomTable(rows: readonly RoomRow[], until?: string, limits: Plan
       Capacity: html`<b class=${ends && "soon"}>${enough}</b> <small>${ends}</small>`
     };
   });
-  const bars = until ? `Dark bars show current use and light bars show ${dateText(until)}` : "Bars show current use";
+  const bars = until
+    ? `Dark bars show current usage and light bars show the forecast for ${dateText(until)}`
+    : "Bars show current usage";
   const made = table(`Assumes no capacity is added later. ${bars}. The line marks usable capacity.`, cells, {few: 4});
   made.classList.add("runs-out");
   return made;

@@ -57,7 +57,7 @@ function componentTable({platform}: Plan): HTMLElement {
     vCPU: planned(vcpu, `platform.parts.${id}.vcpu`, formatShort),
     "RAM (GiB)": planned(memoryGiB.plan ? memoryGiB : undefined, `platform.parts.${id}.memoryGiB`, formatShort)
   }));
-  return table("Requests or usage per component, summed over all management clusters", rows, {few: 6});
+  return table("Estimated vCPU and RAM per component, totaled across all management clusters", rows, {few: 6});
 }
 
 export function requirementsTable(plan: Plan): HTMLElement {
@@ -70,10 +70,12 @@ export function requirementsTable(plan: Plan): HTMLElement {
     .map((row) => ({...cellsOf(columns, row), Component: roleName(row.line.role)}));
   const total = {
     Component: "Total",
-    "vCPU before rounding": planned(plan.totals.vcpu, "totals.vcpu"),
-    "RAM before rounding (GiB)": planned(plan.totals.memoryGiB, "totals.memoryGiB")
+    [columns.vcpu_total?.title ?? ""]: planned(plan.totals.vcpu, "totals.vcpu"),
+    [columns.memory_gib_total?.title ?? ""]: planned(plan.totals.memoryGiB, "totals.memoryGiB")
   };
-  return deferred(table("What each component requires today, and the VMs that the BOM lists for it", rows, {total}));
+  return deferred(
+    table("Today's requirements per component, before they are rounded up to the VM sizes in the BOM", rows, {total})
+  );
 }
 
 export function regionTable({management}: Plan): HTMLElement {

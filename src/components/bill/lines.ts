@@ -30,10 +30,10 @@ export function bomLines(shown: ShownBom): HTMLElement {
   const existingHosts = ownHostsOf(plan, catalog);
   const notes = [
     scope === "reserve" && "Monthly costs apply once the fleet has grown to this size.",
-    scope === "reserve" && "The other downloads and the folded sections describe today's fleet.",
+    scope === "reserve" && "The other downloads and the sections below describe today's fleet.",
     existingHosts && convertAmounts(ownHostsWords(existingHosts, catalog), currency),
     plan.cost && guessedPrices(plan.cost, catalog),
-    grouping !== "line" && "The CSV file has the same totals, with one row per line."
+    grouping !== "line" && "The CSV file has the same totals, with one row per line item."
   ].filter(Boolean);
 
   const footnote = bomFootnote(view, scope === "today");

@@ -17,10 +17,10 @@ const atMost = (ms: number) => `≤ ${formatNumber(ms)} ms`;
 export function storageHeading({targets, scenario}: Plan): string {
   if (scenario.managedControlPlane) return "The cloud provider manages etcd and its disks";
 
-  const type = targets.find(({metric}) => metric === "disk-class")?.value;
+  const isNvme = targets.some(({metric, value}) => metric === "disk-class" && value === "NVMe");
   const iops = formatNumber(targetValue(targets, "iops") ?? 0);
   const ms = formatNumber(targetValue(targets, "fsync-p99") ?? 0);
-  return `etcd requires ${type} disks with ${iops} IOPS and p99 fsync latency under ${ms} ms`;
+  return `etcd requires ${isNvme ? "NVMe SSDs" : "SSDs"} with at least ${iops} IOPS and p99 fsync latency under ${ms} ms`;
 }
 
 /** Returns the sentences that qualify the heading: why the plan is infeasible, and the IOPS of disks that etcd shares. */
@@ -48,12 +48,12 @@ export function diskTable({plan, catalog}: LivePlan): HTMLElement {
     Type: line.storageClass || "Any",
     "Min. IOPS": number(line.iops, `bill.${line.id}.iops`),
     "p99 write latency": number(line.latencyMs, `bill.${line.id}.latencyMs`, atMost),
-    [`Guide (${scaleTier})`]: line.hostsEtcd ? guideCell(guide) : "–"
+    [`NKP scaling guide (${scaleTier})`]: line.hostsEtcd ? guideCell(guide) : "–"
   }));
 
   const fallback =
     guide.scaleTier !== plan.tier.id &&
-    ` It has none for the ${scaleTier} scale tier, so the column shows those for ${scaleTierName(guide.scaleTier, catalog)}.`;
+    ` It has none for the ${scaleTier} scale tier, so the table shows its ${scaleTierName(guide.scaleTier, catalog)} targets.`;
   const hasEtcd = disks.some(({line}) => line.hostsEtcd);
   return el(
     "div",

@@ -16,6 +16,6 @@ export function describeRollout({management, tier}: Plan, {stepLists}: Operation
 
 export function rolloutLead(plan: Plan, catalog: Catalog): HTMLElement {
   const problem = infeasibleText(plan, catalog);
-  const source = `The schedule follows the guide's action plan for the ${tierName(plan.tier.id)} scale tier, with this plan's numbers filled in.`;
+  const source = `The schedule follows the NKP scaling guide's recommendations for the ${tierName(plan.tier.id)} scale tier, using this plan's numbers.`;
   return el("span", "", problem && el("b", "", `${problem} `), source);
 }

@@ -57,10 +57,11 @@ function objectTable(kinds: readonly ComparedKind[]): HTMLElement {
 function targetTable(checks: readonly CheckedValue[]): HTMLElement {
   const rows = checks.flatMap(({label, unit, measured, target, atLeast, status, why}) => {
     if (measured === null) return [];
+    const bound = atLeast ? "at least " : "at most ";
     return {
       Metric: label,
       Measured: formatQuantity(measured, unit, formatShort),
-      Target: `${atLeast ? "at least" : "at most"} ${formatQuantity(target, unit, formatShort)}`,
+      Target: `${target === 0 ? "" : bound}${formatQuantity(target, unit, formatShort)}`,
       Met: status === "pass" ? "Yes" : "No",
       Notes: why
     };

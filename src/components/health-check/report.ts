@@ -17,7 +17,7 @@ export async function healthReport(check: HealthCheck | undefined): Promise<HTML
   const measurements = await measurementTables(check);
   if (!review) return deferred(el("div", "", measurements));
 
-  const hint = " To compare the cluster with its original plan, load the scenario file that it was deployed from.";
+  const hint = " To compare the cluster with its original plan, load the plan file that it was deployed from.";
   const conclusion = el("p", "", verdict, !files.madeBy && !isSample && hint);
   const sections = await reviewSections(review, check);
   return deferred(el("div", "", sections, section("measured", "Measurements", conclusion, measurements)));
@@ -33,7 +33,7 @@ async function reviewSections(review: Review, check: HealthCheck): Promise<Child
 
   const bottlenecks = room.map((row) => markAssumptions(row, check));
   const method =
-    "Current use is modeled from the fleet, and calibrated with the snapshot's etcd and API server metrics.";
+    "Current usage is estimated from your cluster and machine counts, then calibrated against the snapshot's etcd and API server metrics.";
   const actions = steps.map(({when, problem, why, command}) => {
     const [summary = "", ...instructions] = sentences(`${inCurrency(problem)}.`);
     return el(

@@ -50,7 +50,7 @@ export function costDifferenceTable({input, catalog, currency, value}: Backgroun
   }));
   const total = {Item: "Total", ...Object.fromEntries(columns.map((column) => [column.name, column.total]))};
   const caption =
-    "Amortized monthly cost for today's fleet. Unlike the monthly costs above, it includes hardware and prepayments.";
+    "Amortized monthly cost for today's fleet. Unlike the monthly costs above, it includes hardware depreciation and prepaid commitments.";
   return deferred(table(caption, rows, {few: 30, total}), isCurrent(input));
 }
 
@@ -66,7 +66,7 @@ export function upgradeTable({plan, catalog}: LivePlan): HTMLElement {
       el(
         "p",
         "",
-        "Controller upgrades reach all clusters at once. To stage them, change the upgrade answer under Requirements."
+        "Controller upgrades reach all clusters at once. To upgrade in stages, choose another upgrade option under Requirements."
       )
     );
 
@@ -76,8 +76,7 @@ export function upgradeTable({plan, catalog}: LivePlan): HTMLElement {
     "Start day": from,
     "Duration (days)": days
   }));
-  const caption =
-    "Each stage runs the new version before the next stage starts. Durations are Headroom's recommendation.";
+  const caption = "Each stage soaks on the new version for the recommended duration before the next stage begins.";
   return deferred(table(caption, rows));
 }
 
@@ -106,7 +105,7 @@ export function latencyTable({input, catalog}: LivePlan): HTMLElement {
       Layouts: formatList([...new Set(alike.map(({layout}) => layout))]),
       "RTT (ms)": number(rtt.ms.likely, path),
       Source: rttOrigins[rtt.origin],
-      "Within limit": tooLong ? "No, above the tested range" : "Yes"
+      Assessment: tooLong ? "Above the recommended maximum" : "Acceptable"
     }))
   );
   return deferred(table("Round-trip time (RTT) for cross-region management", rows, {few: 6}));
@@ -127,8 +126,8 @@ export function allLayoutsTable({input, catalog}: LivePlan): HTMLElement {
       Layout: layoutWords(plan, catalog).name,
       "Management clusters": number(plan.management.clusters, `layouts.${id}.management.clusters`),
       vCPU: planned(hardware.vcpu, `layouts.${id}.${hardware.paths.vcpu}`),
-      "Blast radius: management cluster": blastRadius(option, "management-cluster"),
-      "Blast radius: region": blastRadius(option, "region"),
+      "Fleet affected if a management cluster fails": blastRadius(option, "management-cluster"),
+      "Fleet affected if a region fails": blastRadius(option, "region"),
       "Clusters down if a management cluster fails": clustersDown(option, "management-cluster"),
       "Clusters down if a region fails": clustersDown(option, "region"),
       "Closest limit": closest && limitUsed(closest)

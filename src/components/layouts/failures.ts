@@ -4,7 +4,7 @@ import {failureOf} from "../../lib/failure/failure.js";
 import {describeRedundancyGap, type FailureRow, survivedSentence} from "../../lib/failure/messages.js";
 import {groupEqualFailures} from "../../lib/layout/compare.js";
 import {convertAmounts} from "../../lib/text/currency.js";
-import {formatDuration} from "../../lib/text/format.js";
+import {formatDuration, sentences} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {number, table} from "../table.js";
@@ -28,6 +28,8 @@ export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElemen
     };
   });
 
+  const assumptions = sentences(failure.note).map((sentence) => el("li", "", sentence));
+
   return deferred(
     el(
       "div",
@@ -38,15 +40,15 @@ export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElemen
         "p",
         "footnote",
         "RTO is the estimated time from a failure until all running clusters are managed again. ",
-        "The shortfall is the capacity that is lost beyond N+1, or that failover requires."
+        "The vCPU shortfall is the additional capacity needed to carry the full load after the failure."
       ),
-      el("details", "", el("summary", "", "Recovery assumptions"), el("p", "footnote", failure.note))
+      el("details", "", el("summary", "", "Recovery assumptions"), el("ul", "notices", assumptions))
     )
   );
 }
 
 /** @param names the failed management cluster, or a list of regions whose failures have the same impact */
 function failureName({scope, region}: FailureRow, names: string): string {
-  if (scope === "site") return `One zone in ${region}`;
+  if (scope === "site") return `One zone in region ${region}`;
   return scope === "region" ? `Region ${names.replace(" and ", " or ")}` : `Management cluster ${names}`;
 }

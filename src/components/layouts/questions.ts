@@ -44,12 +44,16 @@ export function requirementQuestions(live: LivePlan): HTMLElement {
     el("p", {role: "status"}, el("b", "", convert(advice.sentence)), " ", apply ?? ""),
     decisive.length
       ? list(decisive)
-      : el("p", "", "No other answer changes the management clusters or the cost of today's fleet."),
+      : el(
+          "p",
+          "",
+          "For today's fleet, none of the questions below changes the number of management clusters or the cost."
+        ),
     others.length > 0 &&
       fold("unchanged-questions", `Questions that do not change this plan (${others.length})`, list(others)),
     fold(
       "rule",
-      "How the number of management clusters is set",
+      "What determines the number of management clusters",
       el("p", "", convert(`${advice.rule} ${advice.fleetController}`))
     ),
     el(

@@ -4,7 +4,7 @@ import {limitClassWords} from "../../lib/catalog/vocabulary.js";
 import {shortMonthText} from "../../lib/growth/dates.js";
 import type {LimitForecast, LimitsForecast} from "../../lib/growth/limits-forecast.js";
 import type {Limit} from "../../lib/sizing/limits.js";
-import {formatCount, formatPercent, formatShort, upperFirst} from "../../lib/text/format.js";
+import {formatCount, formatPercent, formatShort, lowerFirst, upperFirst} from "../../lib/text/format.js";
 import {type Child, deferred, el} from "../dom.js";
 import {limitTitle} from "../limits.js";
 import type {Background, LivePlan} from "../live-plan.js";
@@ -21,7 +21,12 @@ export function limitTable(live: LivePlan, forecast?: Background<LimitsForecast>
   const ids = limits.map(({id}) => id);
   const element = table("Limits of the busiest management cluster", rows, {few: FIRST_ROWS, ids});
   element.classList.add("limit-table");
-  return el("div", "", element, el("p", "footnote", describeColumns(live)));
+  return el(
+    "div",
+    "",
+    element,
+    describeColumns(live).map((note) => el("p", "footnote", note))
+  );
 }
 
 function todayCells(limit: Limit): Record<string, HTMLElement | string> {
@@ -32,13 +37,13 @@ function todayCells(limit: Limit): Record<string, HTMLElement | string> {
   return {
     Resource: el("span", "", limitTitle(limit), el("small", "", source)),
     Utilization: number(utilisation, at("utilisation"), formatPercent),
-    "With default flags": number(
+    "Utilization with default controller flags": number(
       hasOtherDefault ? withoutFlags.utilisation : undefined,
       at("withoutFlags.utilisation"),
       formatPercent
     ),
     Current: number(demand, at("demand"), formatShort),
-    Usable: number(usable, at("usable"), formatShort),
+    "Usable limit": number(usable, at("usable"), formatShort),
     Limit: number(capacity, at("capacity"), formatShort),
     Unit: unit,
     "Management clusters required": number(needs, at("needs"))
@@ -70,17 +75,17 @@ function describeOutlook({nearFrom, overFrom, mend}: LimitForecast): string {
   return nearFrom ? `Near the limit from ${shortMonthText(nearFrom)}` : "";
 }
 
-function describeColumns({plan: {limits, scenario}}: LivePlan): string {
-  const example = limits.find(({usable, capacity}) => usable < capacity);
+function describeColumns({plan: {limits, scenario}}: LivePlan): string[] {
   const forecast =
-    "“Full at” is the fleet size at which today's management clusters reach the usable value. " +
-    "Forecast utilization includes the management clusters and Prometheus instances that the plan adds.";
-  if (!example) return forecast;
+    "“Full at” is the fleet size at which today's management clusters reach the usable limit. " +
+    "Forecast utilization assumes that you add management clusters and Prometheus instances as planned.";
+  const example = limits.find(({usable, capacity}) => usable < capacity);
+  if (!example) return [forecast];
 
   const {label, demand, usable, utilisation} = example;
-  return (
-    `Usable is the limit minus ${formatPercent(scenario.headroomPercent / 100)} headroom, where headroom applies. ` +
-    "This page measures utilization against the limit, and the Overview measures it against the usable value " +
-    `(${label}: ${formatPercent(utilisation)} and ${formatPercent(demand / usable)}). ${forecast}`
-  );
+  const headroom =
+    `The usable limit is the limit minus ${formatPercent(scenario.headroomPercent / 100)} headroom, although some rows reserve none. ` +
+    `Utilization of ${lowerFirst(label)} is ${formatPercent(utilisation)} of the limit (shown here), ` +
+    `or ${formatPercent(demand / usable)} of the usable limit (shown on the Overview).`;
+  return [headroom, forecast];
 }

@@ -18,17 +18,17 @@ export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
   const indexOf = ({id}: QuotaLine) => defaults.findIndex((row) => row.id === id);
   // The order of the data table keeps a row in place when the user enters its quota.
   const quotas = sort(quotaLines(plan, catalog), indexOf);
-  if (!quotas.length) return el("p", "", "Headroom tracks no account quotas for this provider.");
+  if (!quotas.length) return el("p", "", "Account quotas are not tracked for this provider.");
 
   const rows = quotas.map((quota) => {
     const {id, label, region, demand, isEntered, status, toDo} = quota;
     const {Required, Allowed} = cellsOf(quotaColumns, quota);
     const {value, advice} = defaults[indexOf(quota)] ?? {};
     const key = `${id}@${region}` in scenario.quota ? `${id}@${region}` : id;
-    const place = scenario.regions.length > 1 && region ? `, highest utilization in ${region}` : "";
+    const place = scenario.regions.length > 1 && region && el("small", "", `Highest utilization: ${region}`);
     const box = amountBox(scenario, "quota", key, `Your quota: ${label}`, {unit: "", placeholder: ""});
     return {
-      Quota: el("span", "", label, el("small", "", id, place)),
+      Quota: el("span", "", label, place),
       Required,
       Default: isEntered ? (value ?? "–") : Allowed,
       "Your quota": demand === null ? "" : box,
@@ -47,10 +47,10 @@ export function otherProviderLimits(
   operations: Parameters<typeof providerChecks>[1]
 ): HTMLElement {
   const rows = providerChecks(plan, operations, catalog).map(({limit, capacity, demand, advice}) => ({
-    Limit: limit,
-    Allowed: capacity,
+    "Limit or requirement": limit,
+    Value: capacity,
     "This plan": number(demand?.value, demand?.path ?? ""),
     Recommendation: advice
   }));
-  return table("Other provider limits", rows);
+  return table("Other provider limits and requirements", rows);
 }

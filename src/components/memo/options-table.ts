@@ -54,7 +54,8 @@ function optionsTable(state: MemoState): HTMLElement {
 /** Shows which BOM tiers cause the differences in cost. */
 export function tierComparison(state: MemoState): HTMLElement {
   const {memo, forecast} = state;
-  if (memo.options.length === 1) return el("p", "", "There is only one option. Change a setting above to compare it.");
+  if (memo.options.length === 1)
+    return el("p", "", "There is only one option. Change any setting to create a second option.");
 
   const rows = compareTiers(memo.options, forecast.currency).map((row) => optionRow(row, state));
   const table = comparisonTable("Amortized monthly cost by tier", state, el("tbody", "", rows));

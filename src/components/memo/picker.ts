@@ -67,16 +67,16 @@ export function optionPicker({memo, inputs, omitted, canCompareLayouts}: MemoSta
       ? [el("li", "", checkbox("Compare with other layouts", comparesLayouts(), setComparesLayouts))]
       : [])
   ];
-  const overflow = `The memo compares up to ${MOST_COMPARED} options, and leaves out ${formatCount(omitted, "older scenarios")}.`;
+  const overflow = `The memo compares up to ${MOST_COMPARED} options, and leaves out ${formatCount(omitted, "older options")}.`;
   return el(
     "div",
     "option-picker",
-    rows.length > 0 && el("ul", {"aria-label": "Scenarios to compare"}, rows),
+    rows.length > 0 && el("ul", {"aria-label": "Options to compare"}, rows),
     omitted > 0 && el("p", "message", overflow),
     el(
       "p",
       "footnote",
-      "To add an option, change a setting above. To keep it, select File → Save for comparison.",
+      "Change any setting to create a new option, then save the option with File → Save for comparison.",
       memo.options.length > 1 && " The selected option applies to all pages."
     )
   );

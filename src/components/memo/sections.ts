@@ -7,7 +7,7 @@ import {serversWords} from "../../lib/plan/headline.js";
 import {convertAmounts} from "../../lib/text/currency.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {assumptionList} from "../assumptions.js";
-import {bomTable} from "../bom-table.js";
+import {bomTable, COST_ROUNDING_NOTE} from "../bom-table.js";
 import {type Child, deferred, el} from "../dom.js";
 import {bomOf, type LivePlan} from "../live-plan.js";
 import {isCurrent} from "../scenario.js";
@@ -34,7 +34,8 @@ export function memoBom(live: LivePlan, state?: MemoState): HTMLElement {
       "footnote",
       servers && [el("b", "", servers), " "],
       "IOPS and latency are the strictest per-disk targets in each row.",
-      cost?.priceBook === "onprem" && " Server cost is allocated to the tiers by vCPU, memory and disk."
+      cost?.priceBook === "onprem" && " Server cost is allocated to the tiers by vCPU, memory and disk.",
+      ` ${COST_ROUNDING_NOTE}`
     )
   );
 }

@@ -54,12 +54,12 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
   const [reserved, ...reservedDetails] = reserve?.hardware.split(", ") ?? [];
   const reserveNow = reserve
     ? figure("Reserve now", reserved, [...reservedDetails, `covers growth to ${reserve.until}`].join(", "))
-    : figure("Reserve now", forecast ? "No extra" : "…", "Same as required today");
+    : figure("Reserve now", forecast ? "Nothing additional" : "…", "Same as required today");
 
   const upfront = figure(
     "Upfront (CapEx)",
     addedPurchase || !total.upfront ? write(total.upfront) : number(total.upfront, "cost.upfront.plan", write),
-    total.upfront ? "Paid before the start" : "No purchase or prepayment"
+    total.upfront ? "Paid before go-live" : "No purchase or prepayment"
   );
   const monthlyNote = plan.scenario.priceBook === "onprem" ? "Power, rack space and support" : "Cloud charges";
   return el(
@@ -69,7 +69,11 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
     deferred(reserveNow, isForecastCurrent),
     mayAddPurchase(live) ? deferred(upfront, isForecastCurrent) : upfront,
     figure("Monthly (OpEx)", number(total.monthly, "cost.eachMonth.plan", write), monthlyNote),
-    figure("Amortized monthly", number(total.amortized, "cost.month.plan", write), "Includes hardware and prepayments"),
+    figure(
+      "Amortized monthly",
+      number(total.amortized, "cost.month.plan", write),
+      "Includes depreciation and prepayments"
+    ),
     deferred(
       figure(
         money ? tcoLabel(money.months) : "TCO",
@@ -78,7 +82,10 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
       ),
       isForecastCurrent
     ),
-    deferred(figure("P90 budget", convert(budget?.value), "Covers 90% of simulations"), budget?.input === input)
+    deferred(
+      figure("P90 budget", convert(budget?.value), "90% chance that the TCO stays below this amount"),
+      budget?.input === input
+    )
   );
 }
 
@@ -101,7 +108,7 @@ export function rationaleBox(): HTMLElement & {readonly value: string} {
   update();
 
   const note =
-    "The rationale is included in the shared link, the printout and the downloads, but not in a saved scenario file.";
+    "The rationale is included in the shared link, the printout and the downloads. File → Save to file does not include it.";
   const form = el("div", "screen-only", el("label", {for: box.id}, "Rationale"), box, el("p", "footnote", note));
   const root = el("div", "rationale", form, printed);
   return Object.defineProperty(root, "value", {get: () => box.value}) as typeof root & {readonly value: string};

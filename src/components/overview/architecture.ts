@@ -88,14 +88,14 @@ export function architectureSection(
 function heading({plan}: LivePlan, architecture: Architecture): HTMLElement {
   const {basis} = plan.scenario;
   const methods = {demand: "Calculated", guide: "Guide", ...(basis === "larger" && {larger: "Larger of the two"})};
-  const sizeBy = segmentedControl("Size by", methods, basis, (next) => change({basis: next}));
+  const sizeBy = segmentedControl("Sizing method", methods, basis, (next) => change({basis: next}));
   const download = async () => {
     const {architectureSvg} = await import("../../lib/export/architecture-svg.js");
     save(fileName("architecture", plan.scenario, "svg"), architectureSvg(architecture, plan), "image/svg+xml");
   };
   const svg = Object.assign(button("Download SVG", download), {ariaLabel: "Download SVG: architecture"});
-  const compare = el("small", "", el("a", {href: `${siteRoot()}pages/measurements.html#guides`}, "Why they differ"));
-  const actions = el("span", "actions", el("small", "", "Size by"), sizeBy, compare, svg);
+  const compare = el("small", "", el("a", {href: `${siteRoot()}pages/measurements.html#guides`}, "Compare methods"));
+  const actions = el("span", "actions", el("small", "", "Sizing method"), sizeBy, compare, svg);
   return el("div", "section-head", el("h2", "", "Architecture"), el("small", "", "One square is one VM"), actions);
 }
 
@@ -125,7 +125,7 @@ function globalTier({global, globalRegion}: Architecture, diagram: Diagram): HTM
     return [el("div", "storage tier-object-storage"), el("small", "", size)];
   };
 
-  const place = global.length > 0 && el("small", "", ` hosted in ${globalRegion}`);
+  const place = global.length > 0 && el("small", "", ` in region ${globalRegion}`);
   const state = blastRadius?.losesGlobalTier && statusTag("down");
   const globalBefore = before.lines.filter(({region}) => region === GLOBAL);
   const totals = global.length > 0 && el("small", "", summary(global, globalBefore));
@@ -148,7 +148,7 @@ function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
   const linesBefore = before.lines.filter((line) => line.region === name);
   const newIds = managementClustersOf(lines).slice(managementClustersOf(linesBefore).length);
   const totals = state ? statusTag(state) : lines.length > 0 && el("small", "", summary(lines, linesBefore));
-  const remote = managedFrom !== name && el("div", "card off", el("small", "", `Managed from ${managedFrom}`));
+  const remote = managedFrom !== name && el("div", "card off", el("small", "", `Managed from region ${managedFrom}`));
   const fleet = `${formatCount(region.workloadClusters, "clusters")}, ${formatCount(region.machines, "machines")}`;
 
   const box = el(
@@ -244,16 +244,19 @@ function tierSwitch(tier: OptionalTierId, {live, bom}: Diagram): HTMLElement {
 function priceNote(tier: TierId, {live, bom, details}: Diagram): HTMLElement {
   const lines = bom.lines.filter((line) => line.tier === tier);
   if (lines.length) {
-    const {monthly, upfront} = sumLines(lines);
+    const {monthly, upfront, vms} = sumLines(lines);
+    // The legend gives the size of one management cluster's pool, but the price covers all of them.
+    const scope = clusterTiers.includes(tier) && lines.length > 1 && vms > 0 && `All ${formatCount(vms, "VMs")}: `;
     const once = upfront ? `, ${formatAmount(upfront, bom.currency)} upfront` : "";
-    return el("small", "", `${formatAmount(monthly, bom.currency)}/month${once}`);
+    return el("small", "", scope, `${formatAmount(monthly, bom.currency)}/month${once}`);
   }
-  if (!isOptional(tier)) return el("small", "", "Added with Thanos");
+  if (!isOptional(tier)) return el("small", "", "Needed only if you enable Thanos");
 
   const {lockedBecause} = describeSwitch(tier, live.plan, bom);
   if (lockedBecause) return el("small", "", lockedBecause);
   const price = details?.value.tierPrices[tier];
-  const note = el("small", "", price ? `If added: ${convertAmounts(price, bom.currency)}` : "Not included");
+  const label = clusterTiers.includes(tier) ? "Optional dedicated nodes" : "Optional";
+  const note = el("small", "", price ? `${label}: ${convertAmounts(price, bom.currency)}` : label);
   return deferred(note, details?.input === live.input);
 }
 
@@ -265,7 +268,7 @@ function describeBlastRadius(blastRadius: BlastRadius | undefined): Child {
   if (!blastRadius) return el("small", "", "Click a region to see its blast radius.");
   const {region, down, unmanaged, share, losesGlobalTier} = blastRadius;
   return [
-    el("b", "", `If ${region} fails: `),
+    el("b", "", `If region ${region} fails: `),
     `${formatCount(down, "clusters")} down`,
     unmanaged > 0 && `, ${formatNumber(unmanaged)} running but unmanaged`,
     ` (${formatPercent(share)} of the fleet).`,

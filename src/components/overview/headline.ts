@@ -16,7 +16,7 @@ export function leadParagraph({plan, catalog}: LivePlan): HTMLElement {
   );
   showOther.id = "other-sizing"; // keeps the focus when the text changes
   const constraint = problem ? el("b", "warning", problem) : describeConstraint(plan);
-  // The guide is about NKP. On other platforms, "Size by" still offers its design.
+  // The guide is about NKP. On other platforms, "Sizing method" still offers its design.
   if (!isGuide && !platformIdOf(plan.scenario).startsWith("nkp")) return el("span", "", constraint);
   return el("span", "", constraint, ` ${describeOtherSizing(plan, catalog)} `, showOther);
 }

@@ -74,7 +74,8 @@ function describePlacement({management: {regions, canary}}: Plan): string {
   const used = regions.filter(({managementClusters}) => managementClusters > 0);
   const counts = new Set(used.map(({managementClusters}) => managementClusters));
   const [first] = used;
-  const inOneRegion = regions.length > 1 ? `In ${first?.name}, for ${regions.length} regions` : "In one region";
+  const inOneRegion =
+    regions.length > 1 ? `Runs in ${first?.name}, manages ${regions.length} regions` : "In one region";
   const inSeveral = counts.size === 1 ? `${first?.managementClusters} per region` : `In ${used.length} regions`;
   return (used.length > 1 ? inSeveral : inOneRegion) + (canary === undefined ? "" : ", plus a canary");
 }
@@ -120,7 +121,7 @@ function tcoFigure(view: BomView, budget: Background<number | undefined> | undef
   const change = before && moneyDelta(money.tco * currency.rate, before.tco * currency.rate, currency);
   const value = el("a", {href: `${siteRoot()}pages/cost.html#payments`}, formatMoney(money.tco, currency));
   const depreciation = roundDepreciation(money);
-  const includes = depreciation ? `Includes ${formatMoney(depreciation, currency)} depreciation` : "Includes growth";
+  const includes = depreciation ? `Includes ${formatMoney(depreciation, currency)} in depreciation` : "Includes growth";
   const p90 = `P90 budget: ${budget?.value === undefined ? "…" : formatMoney(budget.value, currency)}`;
   return figure(
     tcoLabel(money.months),

@@ -26,7 +26,9 @@ export function utilizationTable({value}: Background<OverviewDetails>): HTMLElem
       "Full at": el("span", "", enough, date ? el("small", "", date) : undefined)
     };
   });
-  const element = table("Current use of usable capacity, if no hardware is added later.", cells, {few: 4});
+  const element = table("Current utilization of usable capacity. Dates assume that no hardware is added.", cells, {
+    few: 4
+  });
   element.classList.replace("stacks", "utilization");
   return deferred(element);
 }

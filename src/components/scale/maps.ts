@@ -93,7 +93,8 @@ export class ScaleMaps {
       for await (const maps of calculateMaps(live, baseline.plan.scenario, this.#mode, signal)) {
         if (signal.aborted) return;
         this.#draw(this.#state, maps, plannerFor(live));
-        if (maps.isComplete) this.#showProgress("complete", formatCount(maps.fleets.length, "calculated plans"));
+        if (maps.isComplete)
+          this.#showProgress("complete", `Based on ${formatCount(maps.fleets.length, "fleet sizes")}`);
         else this.#showProgress("waiting", "Refining…");
       }
     } catch (error) {

@@ -3,7 +3,7 @@
 import {plan} from "../../lib/plan/plan.js";
 import {type FleetPoint, summarizePlan, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
 import {convertAmounts, formatAmount} from "../../lib/text/currency.js";
-import {formatCount, formatNumber, formatPercent, tierName} from "../../lib/text/format.js";
+import {formatCount, formatNumber, formatPercent, lowerFirst, tierName} from "../../lib/text/format.js";
 import {delta, moneyDelta} from "../delta.js";
 import {type Child, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
@@ -52,6 +52,6 @@ export function fleetReadout(live: LivePlan, pointed: FleetPoint | undefined): H
     ),
     shown.problem
       ? el("p", "warning", convertAmounts(shown.problem, currency))
-      : el("p", "", `Closest limit: ${shown.closestLimit}, at ${formatPercent(shown.utilization)}`)
+      : el("p", "", `Closest limit: ${lowerFirst(shown.closestLimit)}, at ${formatPercent(shown.utilization)}`)
   );
 }

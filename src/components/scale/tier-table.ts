@@ -78,10 +78,14 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
     figureRow(heading, key, path, (usd) => formatMoney(usd, currency));
 
   const headings = columns.map((column) =>
-    el("th", {scope: "col", class: isCurrent(column) && "current"}, tierHeading(column.tier, isCurrent(column)))
+    el(
+      "th",
+      {scope: "col", class: isCurrent(column) && "current"},
+      tierHeading(column.tier, isCurrent(column), catalog)
+    )
   );
   const body = [
-    row("Guide's architecture", ({tier}) => tier.architecture),
+    row("NKP scaling guide architecture", ({tier}) => tier.architecture),
     row("Example fleet", ({preset}) => describeExample(preset.input)),
     row("Dedicated nodes", ({preset}) => describeDedicatedNodes(preset.input)),
     row(
@@ -172,16 +176,20 @@ function openButton({method}: ScaleTierRow, {preset}: TierColumn, {code, rate}: 
   return element;
 }
 
-function tierHeading(tier: Tier, isCurrent: boolean): Child {
-  const span = (from: number, to: number | null) => {
-    if (to === null) return `${formatNumber(from)}+`;
-    return from ? `${formatNumber(from)}–${formatNumber(to)}` : `Under ${formatNumber(to)}`;
+function tierHeading(tier: Tier, isCurrent: boolean, {tiers}: Catalog): Child {
+  const span = (from: number, to: number | null, isFromExcluded: boolean) => {
+    if (to === null) return `Over ${formatNumber(from)}`;
+    if (!from) return `Under ${formatNumber(to)}`;
+    return `${formatNumber(isFromExcluded ? from + 1 : from)}–${formatNumber(to)}`;
   };
+
+  // A boundary belongs to the lower tier, unless that tier ends below it.
+  const lower = tiers.find(({rank}) => rank === tier.rank - 1);
   return [
     el("b", "", tier.label),
     isCurrent && [" ", el("span", "tag", "Your tier")],
-    el("small", "", `${span(tier.clustersFrom, tier.clustersTo)} clusters`),
-    el("small", "", `${span(tier.machinesFrom, tier.machinesTo)} machines`)
+    el("small", "", `${span(tier.clustersFrom, tier.clustersTo, lower !== undefined)} clusters`),
+    el("small", "", `${span(tier.machinesFrom, tier.machinesTo, lower?.machinesBelow === null)} machines`)
   ];
 }
 
@@ -212,6 +220,6 @@ function describeAssumptions(catalog: Catalog): string {
   const platform = optionText(fields.platform, platformIdOf(scenario));
   return [
     `This table uses the default settings, not yours: ${runsOn(scenario).name} with ${platform}, on-premises prices, and existing hosts with no upfront cost.`,
-    `Calculated sizing includes the listed dedicated nodes, N+1 and ${scenario.headroomPercent}% headroom. Hardware is what is required today, without growth.`
+    `Calculated sizing includes the listed dedicated nodes, N+1 and ${scenario.headroomPercent}% headroom. Hardware figures do not include growth.`
   ].join(" ");
 }

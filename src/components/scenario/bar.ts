@@ -101,7 +101,7 @@ function fleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void) 
   }
 
   const link = button("", toggleLink, "quiet link");
-  link.title = "While linked, the machine count follows the cluster count";
+  link.title = "While locked, the machine count scales with the cluster count";
   const profiles = button("Set by cluster profiles", () => editField("classes"), "quiet link");
   const clusters = fleetSlider("clusters", {label: "Clusters", onInput: setClusters, onRelease});
   const onInput = (value: number | undefined) => store.trySet({machines: value});
@@ -123,7 +123,7 @@ function fleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void) 
     link.hidden = isDisabled;
     profiles.hidden = !isDisabled;
     link.ariaPressed = String(isLinked);
-    link.textContent = `${isLinked ? "Linked" : "Unlinked"}: ${formatShort(scenario.machines / scenario.clusters)} per cluster`;
+    link.textContent = `${isLinked ? "Locked at" : "Unlocked:"} ${formatShort(scenario.machines / scenario.clusters)} per cluster`;
   }
 
   function updateZones(): void {

@@ -63,7 +63,8 @@ const platform: SelectOptions = {
     if (value === "nkp") options.push([value, optionText(fields.platform, value)]);
 
     const isSameSize = /^nkp-(pro|ultimate)$/.test(value) && scenario.basis === "demand";
-    const note = "Calculated sizing is the same for Pro and Ultimate. Their cluster limits and Guide sizing differ.";
+    const note =
+      "Calculated sizing is the same for Pro and Ultimate. Their cluster limits differ, as do the NKP scaling guide's sizes.";
     return {options, value, note: isSameSize ? note : ""};
   },
   toChanges(value) {

@@ -36,7 +36,7 @@ const selects: Partial<Record<FieldKey, SelectOptions>> = combinedSelects;
 
 /** Descriptions for forms without a hint. The help of these fields describes the syntax of flags and links. */
 const formHelp: Partial<Record<FieldKey, string>> = {
-  regions: "Each region's share of the fleet. The first region hosts the global tier.",
+  regions: "Each region's share of the fleet. The first region hosts the fleet controller and Thanos, if enabled.",
   growthPercent: "Growth in workload clusters. Use a negative rate for a shrinking fleet.",
   currency: "Prices are in USD. Costs are converted at this rate for display.",
   residency: "The workload clusters in these regions are never managed from another region."

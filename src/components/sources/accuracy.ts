@@ -84,11 +84,15 @@ export function predictionTable(evidence: readonly Evidence[], catalog: Catalog)
     "Predicted range": row.within === null ? "–" : `${formatShort(row.low)} to ${formatShort(row.high)}`,
     Unit: row.unit,
     Error: errorText(row.errorPercent),
-    Use: useNames[row.checks],
+    "Used for": useNames[row.checks],
     Source: sourceLinks([row.source], catalog)
   }));
   const ids = sorted.map(({id}) => id);
-  return table("Predictions compared with real systems, largest error first", rows, {few: 10, ids});
+  return table(
+    "Predictions compared with real systems, least accurate first (by ratio of predicted to measured value)",
+    rows,
+    {few: 10, ids}
+  );
 }
 
 export function notPredictedTable({notPredicted}: Reference): HTMLElement {

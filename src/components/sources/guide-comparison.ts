@@ -90,12 +90,12 @@ function mismatchNote({mismatches, matchingChanges}: GuideComparison): HTMLEleme
     return el(
       "p",
       "",
-      el("b", "", "Like for like. "),
+      el("b", "", "Directly comparable. "),
       "Both designs have the same capabilities and stay within all limits."
     );
 
   const items = mismatches.map(({text}) => el("li", "", text));
-  const note = el("div", "", el("b", "", "Not like for like"), el("ul", "", items));
+  const note = el("div", "", el("b", "", "Not directly comparable"), el("ul", "", items));
   return el("div", "caveats", note, matchButton(matchingChanges));
 }
 
@@ -113,7 +113,9 @@ function comparisonTable(comparison: GuideComparison): HTMLElement {
     "tr",
     "",
     ["BOM tier", ...names].map((name) => el("th", {scope: "col"}, name)),
-    ["Guide monthly", "Calculated monthly"].map((name) => el("th", {scope: "col", class: "numeric"}, name)),
+    ["Monthly cost (guide)", "Monthly cost (calculated)"].map((name) =>
+      el("th", {scope: "col", class: "numeric"}, name)
+    ),
     el("th", {scope: "col"}, "Why they differ")
   );
   const rows = comparison.rows.map((row) => tierRow(row, comparison));

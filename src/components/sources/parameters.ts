@@ -14,9 +14,9 @@ export function testedRangeSummary({plan, catalog}: LivePlan): HTMLElement {
   const tested = ranges.filter(({here}) => here).length;
   const link = (count: number) => el("a", {href: "#constants"}, formatCount(count, "parameters"));
 
-  if (exceeded) return el("span", "", "This plan exceeds the tested range for ", link(exceeded), ".");
-  const untested = `. The other ${ranges.length - tested} have no tested fleet size.`;
-  return el("span", "", "This plan is within the tested range for ", link(tested), untested);
+  if (exceeded) return el("span", "", "This plan exceeds the fleet sizes tested for ", link(exceeded), ".");
+  const untested = `. The other ${ranges.length - tested} were not measured at a specific fleet size.`;
+  return el("span", "", "This plan is within the fleet sizes tested for ", link(tested), untested);
 }
 
 export function parameterTable({plan, catalog}: LivePlan): HTMLElement {

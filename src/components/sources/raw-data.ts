@@ -6,10 +6,10 @@ import {formatCount, formatExact} from "../../lib/text/format.js";
 import {labelColumn, labelTable} from "../data-labels.js";
 import {el} from "../dom.js";
 import {table} from "../table.js";
-import {sourceLinks} from "./source-list.js";
+import {sourceLinks, sourceTypes} from "./source-list.js";
 
 const FIRST_TABLE = "tiers";
-const sourceColumns = ["source", "sources", "evidenceSources"];
+const sourceColumns = ["source", "sources", "evidenceSources", "supportedIn", "foundIn"];
 
 export function rawDataBrowser(catalog: Catalog, reference: Reference, operations: OperationsPage): HTMLElement {
   const entries = Object.entries({...catalog, ...reference, ...operations});
@@ -39,6 +39,7 @@ function formatRow(row: object, catalog: Catalog): Record<string, Node | string>
 function formatCell(column: string, value: unknown, catalog: Catalog): Node | string {
   if (value === null || value === "") return "–";
   if (sourceColumns.includes(column)) return sourceLinks([value].flat().map(String), catalog);
+  if (column === "kind" && typeof value === "string") return sourceTypes[value] ?? value;
   if (typeof value === "number") return formatExact(value);
   if (typeof value === "boolean") return value ? "Yes" : "No";
   if (Array.isArray(value)) return value.join(", ");

@@ -4,7 +4,12 @@ import type {Catalog} from "../../lib/catalog/tables.js";
 import {el} from "../dom.js";
 import {table} from "../table.js";
 
-const sourceTypes = {measured: "Measured", published: "Published", guide: "Unofficial guide", estimate: "Estimate"};
+export const sourceTypes: Readonly<Record<string, string>> = {
+  measured: "Measured",
+  published: "Published",
+  guide: "Unofficial guide",
+  estimate: "Estimate"
+};
 
 /** Links to a source's row in `sourceTable`. */
 export function sourceLink(id: string, {sources}: Catalog): HTMLElement {
