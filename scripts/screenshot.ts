@@ -1,15 +1,11 @@
 /** Takes the screenshots for the README and the user guide. Run it with `npm run screenshot`, which builds the site first. */
 
-import {VERSION} from "../src/lib/scenario/released.js";
 import {launchBrowser, serveSite} from "./browser.js";
 
 const TIMEOUT_MS = 120_000;
 
 const screenshots = [
-  {
-    path: "docs/home.png",
-    address: `?clusters=60&to=200&by=2028-12&centraliseMetrics=true&free=vcpu:64,memoryGiB:256&v=${VERSION}`
-  },
+  {path: "docs/home.png", address: ""},
   {path: "docs/scale-map.png", address: "pages/scale.html"}
 ];
 

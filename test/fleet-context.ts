@@ -5,6 +5,7 @@ import {providers, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {presets} from "../src/lib/scenario/scenario.js";
 import {allVersions, contextFor} from "./config-context.js";
 import {operations} from "./library.js";
+import {isFullRun} from "./tries.js";
 
 /** What the generators of monitoring and GitOps read, for a scenario and versions. */
 export function fleetContextFor(scenario: ScenarioInput, versions: Partial<ConfigVersions> = {}): FleetContext {
@@ -26,7 +27,10 @@ export const knownProviders = providers.filter((one) => one !== "other");
 
 let cases: readonly Case[] | undefined;
 
-/** Every preset, shards and classes at the newest versions, and every provider at the oldest, at v1.10 and v1.11 and at the newest. */
+/**
+ * Returns the presets, shards, cluster profiles and every provider at the newest versions. Nutanix also gets the oldest
+ * version, v1.10 and v1.11; in a full run, every provider does.
+ */
 export function everyCase(): readonly Case[] {
   cases ??= contexts().map((one) => {
     let files: readonly ConfigFile[] | undefined;
@@ -67,7 +71,8 @@ function ofProvider(provider: (typeof providers)[number]): Named[] {
   const picked = versions.filter(
     ({capi}, index) => index === 0 || index === versions.length - 1 || capi === "v1.10" || capi === "v1.11"
   );
-  return picked.map((of) => ({
+  const tested = isFullRun || provider === "nutanix" ? picked : picked.slice(-1);
+  return tested.map((of) => ({
     name: `${provider} ${of.capi} ${of.provider}`,
     context: fleetContextFor({clusters: 60, provider}, of)
   }));

@@ -26,8 +26,8 @@ const conditions = {
   current: `document.querySelector(".key-figures")?.textContent.includes("…") === false
     && !document.querySelector("main [aria-busy=true], observablehq-loading")
     && document.querySelector("#layouts table") && document.querySelector("#steps svg")`,
-  coarseMap: `document.querySelector("[data-grid]")`,
-  completeMap: `document.querySelector("[data-grid=complete]")`
+  coarseMap: `/^(Refining|Based on)/.test(document.querySelector(".map-status")?.textContent)`,
+  completeMap: `/^Based on/.test(document.querySelector(".map-status")?.textContent)`
 } as const;
 
 type Condition = keyof typeof conditions;

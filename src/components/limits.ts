@@ -1,10 +1,12 @@
 import * as Plot from "@observablehq/plot";
 import {html} from "htl";
+import {limitSubjectName} from "../lib/catalog/vocabulary.js";
 import type {Limit} from "../lib/sizing/limits.js";
 import {formatList, formatPercent} from "../lib/text/format.js";
 import {chart, nameAxis, nameRows} from "./chart.js";
 
-export const limitTitle = ({label, of}: Pick<Limit, "label" | "of">) => (of ? `${label}: ${of}` : label);
+export const limitTitle = ({label, of}: Pick<Limit, "label" | "of">): string =>
+  of ? `${label}: ${limitSubjectName(of)}` : label;
 
 type LimitBar = Pick<Limit, "label" | "of" | "status" | "utilisation" | "low" | "high">;
 

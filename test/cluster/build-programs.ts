@@ -12,7 +12,7 @@ declare module "vitest" {
 /** What linking an API server takes, and what a small fleet does. */
 const LEAST_GIB = 4;
 
-/** `.ci/run` ends inside 60 minutes: these tests take some 25 on two cores, the usual ones before them 10, the random ones 7. */
+/** Limits the Go builds, so that `.ci/run` ends within 60 minutes even with an empty Go cache. */
 const MOST_MINUTES = 18;
 
 /** Builds all programs before the first test needs one; where that is not possible the tests are left out, and say why. */

@@ -6,6 +6,7 @@ import type {ConfigVersions} from "../../src/lib/config/context.js";
 import {providers} from "../../src/lib/scenario/fields.js";
 import {newestFitting} from "../../src/lib/scenario/scenario.js";
 import {everyFile, fleetContextFor} from "../fleet-context.js";
+import {sampleCases} from "../tries.js";
 import {startControlPlane} from "./control-plane.js";
 import {type GeneratedObject, generatedObjects} from "./generated-objects.js";
 import {installDefinitions} from "./install-definitions.js";
@@ -90,7 +91,7 @@ for (const [provider, fleets] of ofProviders)
   test.skipIf(inject("leftOut"))(
     `everyFile(${provider}) is accepted by a real API server, in its order, without an unknown field or a warning`,
     async () => {
-      for (const fleet of fleets) expect(await applied(fleet)).toEqual([]);
+      for (const fleet of sampleCases(fleets, 1)) expect(await applied(fleet)).toEqual([]);
     }
   );
 

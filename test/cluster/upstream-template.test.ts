@@ -10,6 +10,7 @@ import {openWorkspace} from "../../scripts/laboratory/processes.js";
 import {filesFor} from "../../src/lib/config/files.js";
 import {writeFiles} from "../../src/system/write-files.js";
 import {fleetContextFor} from "../fleet-context.js";
+import {sampleCases} from "../tries.js";
 import {startControlPlane} from "./control-plane.js";
 import {valueFor} from "./generated-objects.js";
 import {installDefinitions} from "./install-definitions.js";
@@ -91,7 +92,10 @@ function sizesOf(provider: ShippingProvider): readonly string[] {
   return [given.MANAGEMENT_CONTROL_PLANE_TYPE, given.MANAGEMENT_WORKER_TYPE];
 }
 
-for (const provider of shippingProviders.filter((one) => one !== "metal3"))
+for (const provider of sampleCases(
+  shippingProviders.filter((one) => one !== "metal3"),
+  3
+))
   test.skipIf(inject("leftOut"))(
     `the management cluster of management.sh (${provider}) has the machines of the plan, and serves the metrics of etcd`,
     async () => {

@@ -24,6 +24,7 @@ import {planFolderUpdate} from "../../src/lib/config/user-values/update-folder.j
 import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
 import {writeFiles} from "../../src/system/write-files.js";
 import {fleetContextFor} from "../fleet-context.js";
+import {sampleCases} from "../tries.js";
 import {firingAlerts} from "./firing-alerts.js";
 import {valueFor} from "./generated-objects.js";
 import {type ManagementCluster, startManagementCluster} from "./management-cluster.js";
@@ -318,7 +319,7 @@ describe.skipIf(inject("leftOut"))("the whole way", {retry: 0, timeout: 1_200_00
     await management.kubectl("-n", "capv-system", "delete", "deployments,providers", "--all");
   });
 
-  for (const name of Object.keys(MAKERS_STEPS) as (keyof typeof MAKERS_STEPS)[])
+  for (const name of sampleCases(Object.keys(MAKERS_STEPS) as (keyof typeof MAKERS_STEPS)[], 2))
     test(`README.md (${name}) leads to a cluster, stopped or run twice, with silent alerts and a backup`, async (context) => {
       const cluster = management;
       if (!cluster) throw new Error("no cluster");

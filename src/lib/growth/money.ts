@@ -1,17 +1,13 @@
-import {group, sum} from "d3-array";
+import {sum} from "d3-array";
 import type {AddedPurchase} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
 import {inWholeUsd, lacksLicences, paidOnce, tcoLabel} from "../cost/cost.js";
-import {linesWhere} from "../model/bill.js";
-import {fixedRange} from "../model/estimates.js";
 import {say} from "../model/say.js";
 import {sumOfCents} from "../model/sums.js";
 import type {Plan} from "../plan/plan.js";
-import {extraCosts, type RollUp} from "../plan/roll-up.js";
 import {formatCount} from "../text/format.js";
 import {dateText} from "./dates.js";
 import {monthlyDepreciation} from "./depreciation.js";
-import {tierOfRole} from "./gauges.js";
 import {type GrowthMonth, inCents, type Owned} from "./inventory.js";
 import {type Payment, paymentRows} from "./purchases.js";
 
@@ -120,7 +116,7 @@ export interface MoneyRow {
 }
 
 /** Returns the upfront, monthly and amortized monthly cost and the TCO, in that order. The P90 budget is a note on the TCO. */
-export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, budget?: number | "awaited"): MoneyRow[] {
+export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, budget?: number): MoneyRow[] {
   const upfront = Math.round(money.atStart);
   const monthly = Math.round(money.eachMonth);
   const amortized = Math.round(money.amortizedMonthly);
@@ -145,7 +141,7 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
     spread: amortized - monthly,
     isOnlyExistingHosts: money.depreciation > 0 && money.servers === 0,
     included,
-    budget: budget !== "awaited" && budget
+    budget
   };
   const text = (id: string) => say(catalog, `money/${id}`, fillings);
 
@@ -207,51 +203,6 @@ export function buildCashFlow(
 /** USD of the start for hosts that join those that are there or that growth needs at once, of which a plan's own cost knows nothing. */
 export function forAddedHosts({cost}: Pick<Plan, "cost">, money: Money | undefined): number {
   return money && cost?.priceBook === "onprem" ? sumOfCents.apply(money.atStart, -cost.upfront.plan) : 0;
-}
-
-/**
- * What is paid for sums of the bill, and then for what belongs to none, in whole USD that add up to the first two figures.
- * `paths` name the amounts in the plan, where it has them.
- */
-export function paidParts(plan: Plan, sums: readonly RollUp[], money?: Money) {
-  const added = forAddedHosts(plan, money);
-  const parts = [
-    ...sums.map(({name, atStart, eachMonth, condition}) => {
-      const paths = [`cost.byLine.${condition}.atStart`, `cost.byLine.${condition}.eachMonth`];
-      return {name, atStart, eachMonth, paths};
-    }),
-    ...extraCosts(plan).map(({name, atStart, month, path}) => ({
-      name,
-      atStart,
-      eachMonth: month,
-      paths: [path.replace(/month$/, "upfront"), path]
-    })),
-    ...(added
-      ? [
-          {
-            name: money?.forGrowth
-              ? `Reserve now: ${formatCount(money.forGrowth, "more servers")} for growth`
-              : "Additional hosts",
-            atStart: fixedRange(added),
-            eachMonth: null,
-            paths: []
-          }
-        ]
-      : [])
-  ];
-  const tierOf = (at: number) => {
-    const tiers = new Set(linesWhere(plan.bill, sums[at]?.condition ?? "id=").map(({role}) => tierOfRole(role)));
-    return tiers.size === 1 ? [...tiers][0] : at;
-  };
-  const tiers = [...group(parts.keys(), tierOf).values()];
-  // tiers are rounded first and their parts within them, so that a tier costs the same in every table
-  const [starts, months] = (["atStart", "eachMonth"] as const).map((key) => {
-    const amounts = tiers.map((places) => places.map((at) => parts[at]?.[key]?.plan ?? 0));
-    const totals = inWholeUsd(amounts.map((all) => sumOfCents.apply(0, ...all)));
-    const whole = amounts.flatMap((all, tier) => inWholeUsd(all, totals[tier]));
-    return new Map(tiers.flat().map((at, index) => [at, whole[index]]));
-  });
-  return parts.map(({name, paths}, index) => ({name, paths, usd: [starts?.get(index) ?? 0, months?.get(index) ?? 0]}));
 }
 
 /** Returns the hardware that the first order has in addition to today's plan, or `undefined` if there is none. */

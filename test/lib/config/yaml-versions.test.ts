@@ -3,6 +3,7 @@ import {parseAllDocuments} from "yaml";
 import type {ConfigFile} from "../../../src/lib/config/config-file.js";
 import {templateYaml, toYaml} from "../../../src/lib/config/yaml.js";
 import {everyFile, fleetContextFor, knownProviders} from "../../fleet-context.js";
+import {sampleCases} from "../../tries.js";
 
 /** Strings that are booleans, numbers, dates or null in YAML 1.1 or 1.2. Source: https://yaml.org/type. */
 const ambiguous = [
@@ -63,7 +64,7 @@ describe("generated YAML means the same in YAML 1.1 and 1.2", () => {
     expectSameInBothVersions(everyFile(fleetContextFor(fleet, {capi: "v1.10", kubernetes: "v1.30"})));
   });
 
-  test("for every provider, with ambiguous plan, region, environment and class names", () => {
+  test("with ambiguous plan, region, environment and class names", () => {
     const names = ["no", "on", "y", "0b1", "2026-01-01"];
     const shares = names.map((name) => ({name, share: 1 / names.length}));
     const classes = names.map((name) => ({
@@ -76,7 +77,7 @@ describe("generated YAML means the same in YAML 1.1 and 1.2", () => {
     const fleet = {name: "off", classes, platform: "argo-cd", centraliseMetrics: true} as const;
 
     const files = [
-      ...knownProviders.flatMap((provider) =>
+      ...sampleCases(knownProviders, 2).flatMap((provider) =>
         everyFile(fleetContextFor({...fleet, provider, regions: shares, layout: "regional"}))
       ),
       ...everyFile(fleetContextFor({...fleet, platform: "flux", environments: shares}))

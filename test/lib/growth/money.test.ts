@@ -105,7 +105,7 @@ test("files, memo and terminal have the same three figures, which add up to the 
 
     const three = [money.atStart, money.eachMonth, money.tco].map(Math.round);
     const inMemo = memoCells(decided, "", priced).filter(([name]) =>
-      /^(Upfront.*|Monthly.*|\d+-\w+ TCO), USD$/.test(String(name))
+      /^(Upfront.*|Monthly \(OpEx\)|\d+-\w+ TCO), USD$/.test(String(name))
     );
     expect(inMemo.map(([, usd]) => usd)).toEqual(three);
     for (const text of [growthText(ahead, priced), planText(planned, priced, ahead, {details: true})]) {

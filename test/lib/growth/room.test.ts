@@ -225,9 +225,9 @@ test("the fleet is above its room exactly where a step says to buy or build; the
       }
       expect(room.rows[0]?.clusters).toBe(room.enough);
     }),
-    {numRuns: tries(300), endOnFailure: true, examples: [[secondRegionSoon], [metricsMoveOut]]}
+    {numRuns: tries(300, 10), endOnFailure: true, examples: [[secondRegionSoon], [metricsMoveOut]]}
   );
-  expect(shortages).toBeGreaterThan(tries(300) / 2);
+  expect(shortages).toBeGreaterThan(tries(300, 10) / 2);
 });
 
 test("a plan for new servers starts when they have come, and orders no more than its bill has", () => {
@@ -248,7 +248,7 @@ test("any scenario has an answer, steps and rows of whole numbers, the smallest 
       for (const {used, capacity, later} of rows) expect([used, capacity, later].every(Number.isFinite)).toBe(true);
       expect(rows[0]?.clusters).toBe(enough);
     }),
-    {numRuns: tries(60, 10), endOnFailure: true}
+    {numRuns: tries(60, 4), endOnFailure: true}
   );
 }, 600_000);
 

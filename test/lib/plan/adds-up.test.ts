@@ -1,3 +1,4 @@
+import {cross} from "d3-array";
 import {beforeAll, expect, test} from "vitest";
 import {type PriceBookId, priceBooks} from "../../../src/lib/catalog/price-books.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
@@ -9,6 +10,7 @@ import {extraCosts, rollUpByGroup, rollUpByRegion, rollUpByRole} from "../../../
 import {layouts, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {billRecords} from "../../bill-records.js";
 import {pricedCatalog} from "../../library.js";
+import {sampleCases} from "../../tries.js";
 
 const catalogs = {} as Record<PriceBookId, Catalog>;
 
@@ -26,26 +28,27 @@ const fleets: readonly ScenarioInput[] = [
 const inCents = (usd: unknown) => Math.round(Number(usd) * 100);
 const sum = (amounts: readonly unknown[]) => amounts.reduce<number>((total, usd) => total + inCents(usd ?? 0), 0);
 
+const bills = priceBooks.flatMap((priceBook) => {
+  const terms = priceBook === "onprem" ? (["on-demand"] as const) : commitments;
+  return cross(layouts, terms, fleets, (layout, commitment, fleet) => ({...fleet, priceBook, layout, commitment}));
+});
+
 test("the rows of every bill add up to its cost to the cent, in each book, layout and term", () => {
-  let bills = 0;
-  for (const priceBook of priceBooks)
-    for (const layout of layouts)
-      for (const commitment of priceBook === "onprem" ? (["on-demand"] as const) : commitments)
-        for (const fleet of fleets) {
-          const planned = plan({...fleet, priceBook, layout, commitment}, catalogs[priceBook]);
-          const {cost} = planned;
-          const beside = extraCosts(planned);
-          for (const bound of bounds) {
-            const total = inCents(cost?.month[bound]);
-            expect(total).toBeGreaterThan(0);
-            for (const rollUp of [rollUpByGroup, rollUpByRole, rollUpByRegion])
-              expect(sum([...rollUp(planned), ...beside].map(({month}) => month?.[bound]))).toBe(total);
-          }
-          const whole = inCents(cost?.month.plan);
-          const records = billRecords(planned, catalogs[priceBook], "").filter(({line}) => line !== "total");
-          expect(sum(records.map((row) => row.usd_month ?? row.usd_month_plan))).toBe(whole);
-          expect(sum(costRows(planned, catalogs[priceBook]).map(({month}) => month))).toBe(2 * whole); // the lines and their total
-          bills++;
-        }
-  expect(bills).toBe((1 + (priceBooks.length - 1) * 3) * layouts.length * fleets.length);
+  expect(bills).toHaveLength((1 + (priceBooks.length - 1) * 3) * layouts.length * fleets.length);
+  for (const input of sampleCases(bills, 24)) {
+    const {priceBook} = input;
+    const planned = plan(input, catalogs[priceBook]);
+    const {cost} = planned;
+    const beside = extraCosts(planned);
+    for (const bound of bounds) {
+      const total = inCents(cost?.month[bound]);
+      expect(total).toBeGreaterThan(0);
+      for (const rollUp of [rollUpByGroup, rollUpByRole, rollUpByRegion])
+        expect(sum([...rollUp(planned), ...beside].map(({month}) => month?.[bound]))).toBe(total);
+    }
+    const whole = inCents(cost?.month.plan);
+    const records = billRecords(planned, catalogs[priceBook], "").filter(({line}) => line !== "total");
+    expect(sum(records.map((row) => row.usd_month ?? row.usd_month_plan))).toBe(whole);
+    expect(sum(costRows(planned, catalogs[priceBook]).map(({month}) => month))).toBe(2 * whole); // the lines and their total
+  }
 });
