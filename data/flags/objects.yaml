@@ -268,10 +268,10 @@
       version: ((api))
       fields: {spec: {template: {spec: *deletion}}}
 
-# What makes a management cluster of the provider's template: the flags of the plan, and pods on the control plane where it has
-# no workers. Arguments are a list from v1beta2 on, which a patch replaces as a whole.
-# Its machines are bootstrap/<id> of a provider that can make one: all get the size of the control plane, then the workers theirs. A type that
-# stands for a size is asked for by management.sh.
+# Turns the provider's template into a management cluster: adds the plan's flags, and allows pods on the control plane if
+# there are no workers. From v1beta2, arguments are a list, which a patch replaces as a whole. Machines come from the
+# provider's bootstrap/<id>: all get the control plane size first, and then the workers get theirs. If the provider needs
+# an instance type instead of a size, management.sh asks for it.
 - id: bootstrap
   objects:
     - kind: KubeadmControlPlane
@@ -319,7 +319,7 @@
               labelSelector: {matchLabels: {control-plane: ((podLabel))}}
               topologyKey: kubernetes.io/hostname
 
-# For the Cluster API operator, which installs what stands in Git. Without a version it takes the newest. Source:
+# Objects for the Cluster API operator, which installs what Git defines. The version defaults to the newest. Source:
 # cluster-api-operator v0.29.0, api/v1alpha2.
 - id: operator-provider
   objects:
@@ -463,7 +463,7 @@
       help: ((help))
       each: {type: StateSet, stateSet: {labelName: status, labelsFromPath: ((labels)), path: ((path)), valueFrom: [status], list: ((states))}}
 
-# Values of the files that no version has a default for, each with its reason, and its path in the plan where it has one.
+# Generated values that have no upstream default. Each has a reason and, if the plan contains it, a path in the plan.
 - id: planned/monitor
   objects:
     - &interval {component: prometheus, name: interval, value: ((interval)), why: Matches the plan's scrape interval, source: headroom, explain: scenario.scrapeSeconds}
