@@ -8,7 +8,7 @@
   sources: [S001]
   section: "Tier: Small, Management Cluster Resources"
   stated: "Total storage: 650-1,050 GB."
-  used: "600-1,050 GB, the sum of the two rows. The stated total is shown for comparison."
+  used: "600-1,050 GB, the sum of the guide's line items. The stated total is shown for comparison."
   evidence: "Low: 3 × 100 + 2 × 150 = 600 GB. High: 3 × 150 + 3 × 200 = 1,050 GB, as stated."
   evidenceSources: [S001]
   matters: "bill#stated"
@@ -19,7 +19,7 @@
   sources: [S001]
   section: "Tier: Medium, Management Cluster Resources"
   stated: "Total storage: 1.8-3.5 TB."
-  used: "1.8-3.95 TB, the sum of the three rows. The stated total is shown for comparison."
+  used: "1.8-3.95 TB, the sum of the guide's line items. The stated total is shown for comparison."
   evidence: >-
     High: 5 × 200 + 5 × 500 + 3 × 150 = 1,000 + 2,500 + 450 = 3,950 GB. The missing 450 GB equals the Controllers
     row, so we infer that this row was omitted. Low: 600 + 900 + 300 = 1,800 GB, as stated.
@@ -32,7 +32,7 @@
   sources: [S001]
   section: "Tier: Large, Management Cluster Resources"
   stated: "Total storage: 5-9 TB."
-  used: "5.3-11.2 TB, the sum of the four rows. The stated total is shown for comparison."
+  used: "5.3-11.2 TB, the sum of the guide's line items. The stated total is shown for comparison."
   evidence: >-
     Low: 5 × 100 + 5 × 300 + 5 × 500 + 4 × 200 = 500 + 1,500 + 2,500 + 800 = 5,300 GB. High: 500 + 1,500 + 8 × 1,000
     + 6 × 200 = 500 + 1,500 + 8,000 + 1,200 = 11,200 GB.
@@ -40,24 +40,24 @@
   matters: "bill#stated"
 
 - id: stated-xl-region-storage
-  title: "XL region: neither end of the storage range matches the rows"
+  title: "XL tier, per region: neither end of the storage range matches the line items"
   kind: arithmetic
   sources: [S001]
   section: "Tier: XL, Per-Regional Management Cluster Resources"
   stated: "8-15 TB per regional cluster."
-  used: "7.25-15.25 TB, the sum of the three rows. The stated total is shown for comparison."
+  used: "7.25-15.25 TB, the sum of the guide's line items. The stated total is shown for comparison."
   evidence: >-
     Low: 5 × 150 + 5 × 500 + 8 × 500 = 750 + 2,500 + 4,000 = 7,250 GB. High: 750 + 2,500 + 12 × 1,000 = 15,250 GB.
   evidenceSources: [S001]
   matters: "bill#stated"
 
 - id: stated-xl-region-memory
-  title: "XL region: the memory total is rounded down"
+  title: "XL tier, per region: the memory total is rounded down"
   kind: rounding
   sources: [S001]
   section: "Tier: XL, Per-Regional Management Cluster Resources"
   stated: "1.4-2.3 TB of RAM per regional cluster."
-  used: "1,408-2,336 GB, the sum of the rows. The stated total is shown for comparison."
+  used: "1,408-2,336 GB, the sum of the guide's line items. The stated total is shown for comparison."
   evidence: "Low: 320 + 320 + 768 = 1,408 GB. High: 480 + 320 + 1,536 = 2,336 GB, which is 36 GB more than 2.3 TB."
   evidenceSources: [S001]
   matters: "bill#stated"
@@ -69,7 +69,7 @@
   section: "Tier: XL, Per-Regional Management Cluster Resources"
   stated: "24-45 TB for three regions."
   used: "21.75-45.75 TB. The stated total is shown for comparison."
-  evidence: "The stated total is 3 × the stated 8-15 TB. The rows give 3 × 7.25 = 21.75 TB and 3 × 15.25 = 45.75 TB."
+  evidence: "The stated total is 3 × the stated 8-15 TB. The guide's line items add up to 3 × 7.25 = 21.75 TB and 3 × 15.25 = 45.75 TB."
   evidenceSources: [S001]
   matters: "bill#stated"
 
@@ -81,7 +81,7 @@
   stated: "4.2-6.9 TB of RAM for three regions."
   used: "4.224-7.008 TB. The stated total is shown for comparison."
   evidence: >-
-    The stated total is 3 × the rounded 1.4-2.3 TB. The rows give 3 × 1,408 = 4,224 GB and 3 × 2,336 = 7,008 GB.
+    The stated total is 3 × the rounded 1.4-2.3 TB. The guide's line items add up to 3 × 1,408 = 4,224 GB and 3 × 2,336 = 7,008 GB.
   evidenceSources: [S001]
   matters: "bill#stated"
 
@@ -92,11 +92,11 @@
   section: "Tier: Extreme, Resource Summary for Extreme Tier"
   stated: "About 4,000-7,500 vCPU in total."
   used: >-
-    The summary rows add up to 3,808-7,424 vCPU, shown for comparison. Headroom sizes each management cluster
-    separately, and applies the guide's XL sizes to any that has at least 167 clusters or 3,333 machines.
+    The guide's line items add up to 3,808-7,424 vCPU, shown for comparison. Headroom sizes each management cluster
+    separately, using the guide's XL sizes from 167 clusters or 3,333 machines (one-third of the XL minimum).
   evidence: >-
     Low: 48 + 96 + 3,520 + 144 = 3,808. High: 48 + 96 + 7,040 + 240 = 7,424. The stated minimum is 5% higher than
-    the sum of the rows.
+    the sum of the guide's line items.
   evidenceSources: [S001]
   matters: "bill#stated"
 
@@ -107,20 +107,20 @@
   section: "Tier: Extreme, Resource Summary for Extreme Tier"
   stated: "15-30 TB of RAM in total."
   used: >-
-    The summary rows add up to 14.96-29.2 TB, shown for comparison. Headroom sizes each management cluster
+    The guide's line items add up to 14.96-29.2 TB, shown for comparison. Headroom sizes each management cluster
     separately.
   evidence: "Low: 0.192 + 0.384 + 14 + 0.384 = 14.96 TB. High: 0.192 + 0.384 + 28 + 0.640 = 29.216 TB."
   evidenceSources: [S001]
   matters: "bill#stated"
 
 - id: stated-extreme-storage
-  title: "Extreme tier: the minimum storage total is less than the sum of the rows"
+  title: "Extreme tier: the minimum storage total is less than the sum of the guide's line items"
   kind: rounding
   sources: [S001]
   section: "Tier: Extreme, Resource Summary for Extreme Tier"
   stated: "100-200 TB of storage in total."
   used: >-
-    The summary rows add up to 105.6-195.6 TB, shown for comparison. Headroom sizes each management cluster
+    The guide's line items add up to 105.6-195.6 TB, shown for comparison. Headroom sizes each management cluster
     separately.
   evidence: >-
     Low: 0.6 + 10 + 80 + 15 = 105.6 TB. High: 0.6 + 10 + 160 + 25 = 195.6 TB. Both assume 8 TB per management
@@ -572,7 +572,7 @@
   matters: "bill#ladder"
 
 - id: xl-region-versus-action-plan
-  title: "XL region: the table and the action plan give different sizes"
+  title: "XL tier, per region: the table and the action plan give different sizes"
   kind: contradiction
   sources: [S001]
   section: "Tier: XL, Per-Regional Management Cluster Resources; XL Tier Action Plan, Phase 3"
@@ -585,7 +585,7 @@
   matters: "bill#layout"
 
 - id: xl-region-over-large-cap
-  title: "XL region: more load per management cluster than the Large tier allows"
+  title: "XL tier, per region: more load per management cluster than the Large tier allows"
   kind: contradiction
   sources: [S001]
   section: "Tier: XL, Architecture: Multiple Regional Management Clusters; Scale Tiers Overview"

@@ -397,7 +397,7 @@
     - ((if several)):
         level: note
         code: largest
-        message: "These files are sized for ((largest)), one of ((several)) management clusters, unless a file names a different cluster. If another management cluster differs significantly in size, generate separate files for it (--management-cluster)."
+        message: "These files are sized for ((largest)), one of ((several)) management clusters. Cluster-specific files are sized for their own cluster. To size all files for another cluster, run headroom config --management-cluster NAME."
     - ((if hasPools)):
         level: note
         code: no-pool-templates

@@ -5,7 +5,8 @@
   cause: A controller is throttled by its client rate limit or its concurrency limit, or the provider is slow.
   fix: >-
     Search the logs for "client-side throttling". If it appears, raise QPS and burst. Then raise the concurrency for
-    any queue with a backlog. In v1.13 and later, the defaults are 100 QPS and a concurrency of 50 or 100. If there is
+    any queue with a backlog. In v1.13 and later, the defaults are 100 QPS and a concurrency of 50 for clusters and 100
+    for machines. If there is
     no throttling and no backlog, the provider is the bottleneck.
   look: queue-depth queue-wait reconcile-p99
   source: S000
@@ -25,11 +26,11 @@
 
 - id: controllers-cpu
   symptom: Controller CPU usage is high
-  cause: Reconciles are expensive or too frequent. Low concurrency is never the cause.
+  cause: Reconciles are expensive or too frequent.
   fix: >-
-    Higher concurrency only increases CPU usage. Capture a profile from the diagnostics port. Check for an old version
+    Capture a profile from the diagnostics port. Check for an old version
     (KCP before v1.4.3 repeatedly generates private keys), objects that never converge and a short sync period. Then
-    give the controller more CPU.
+    give the controller more CPU. Do not raise concurrency, which increases CPU usage.
   look: reconcile-rate reconcile-errors controller-cpu cpu-throttling
   source: S000
   section: Quick Troubleshooting Guide
@@ -73,7 +74,7 @@
 
 - id: etcd-large
   symptom: The etcd database is above 75% of its quota
-  cause: The database holds many objects, large objects, Events or free pages that only defragmentation reclaims.
+  cause: The database has too many objects or Events, has large objects, or is fragmented.
   fix: >-
     Compaction already runs every 5 minutes and does not shrink the file. Defragment one member at a time, keep large
     ConfigMaps out of ClusterResourceSets and move Events to a separate etcd cluster. If the quota is below 8 GiB,

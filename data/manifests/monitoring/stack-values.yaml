@@ -1,6 +1,6 @@
 # Values for the kube-prometheus-stack chart. The chart installs the Prometheus Operator, kube-state-metrics, Grafana
-# and the node exporter. Prometheus, Alertmanager, the monitors, the alerts and the dashboard come from this directory
-# instead.
+# and the node exporter. The manifests in monitoring/ replace the chart's own Prometheus, Alertmanager, monitors,
+# alerts and dashboards.
 
 # The disabled components are defined in this directory, except kube-proxy, which listens on 127.0.0.1 and would always
 # be down. The chart's dashboards would be empty without its recording rules. The data sources are the Services that the

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Backs up the Cluster API objects and Secrets of all clusters. Do not run it during an upgrade, because it pauses the
-# clusters. If clusterctl fails, the script retries for an hour. It exits with status 1 if any namespace could not be
+# Backs up the Cluster API objects and Secrets of all clusters. The script pauses the clusters, so do not run it during
+# an upgrade. If clusterctl fails, the script retries for an hour. It exits with status 1 if any namespace could not be
 # backed up. Set the KEEP environment variable to change how many backups are kept per namespace (default: 14).
 # Restore with clusterctl move --from-directory.
 #

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Keeps the Cluster API controllers from reconciling by holding their leader election leases. The controllers keep
-# running and serve their webhooks. The script waits until the API server responds. To resume the controllers, run it
-# with the argument "release".
+# running and serve their webhooks. You can start the script before the API server is up. To resume the controllers, run
+# it with the argument "release".
 #
 set -euo pipefail
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Sets memory limits for the components that cache Secrets or other objects. The limits cover the plan's high estimate,
-# and apply to the cluster in the current context. Existing limits that are higher are kept. If Helm or Git manages a
+# Sets memory limits on memory-intensive platform components in the current context. The limits match the upper end of
+# the plan's memory estimate. Existing limits that are higher are kept. If Helm or Git manages a
 # Deployment, set the values there too, or the next upgrade reverts them.
 #
 set -euo pipefail
