@@ -4,3 +4,4 @@ manager: capv
 image: cluster-api-vsphere-controller
 machinesOn: own-hosts
 maker: {name: vCenter, limit: vcenter-vms}
+quotas: {holder: service account, askedOf: your vSphere team}
