@@ -70,7 +70,7 @@ const roleNames: Readonly<Record<Role, string>> = {
   controllers: "Controllers",
   platform: "Platform workers",
   "hosted-control-planes": "Hosted control planes",
-  "fleet-control-plane": "Fleet control plane",
+  "fleet-control-plane": "Fleet controller control plane",
   "fleet-workers": "Fleet controller workers",
   "federation-controller": "Federation controller",
   "central-observability": "Central observability",
@@ -89,7 +89,7 @@ export const roleName = (role: Role): string => roleNames[role];
 export const billTables = ["small", "medium", "large", "xl", "fleet", "federated", "extreme"] as const;
 export const metricLabels = {
   "disk-class": "Disk class",
-  iops: "Concurrent IOPS",
+  iops: "IOPS (parallel I/O)",
   "sequential-iops": "Sequential IOPS (with fdatasync)",
   "fsync-p99": "WAL fsync latency (p99)",
   "backend-commit-p99": "Backend commit latency (p99)",

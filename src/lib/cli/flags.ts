@@ -68,19 +68,20 @@ const PRICED = "plan compare layouts explain risk grow sweep";
 export const flags = {
   scenario: text("FILE", OF_ONE_PLAN)`Scenario or plan saved as JSON. Flags override its values.`,
   cluster: text("FILE...", OF_ONE_PLAN)`
-    Snapshot of a running management cluster (see "headroom cluster --help"). It supplies the fleet size, existing nodes
+    Usage snapshot of a running management cluster (see "headroom cluster --help"). It supplies the fleet size, existing nodes
     and measured usage. Several snapshots, or a directory of them, also supply the growth rate. A scenario file and
     flags override these values.`,
   madeBy: text("FILE", "verify")`
     Scenario or plan that the cluster was deployed from. The report lists the differences and their likely causes.`,
   book: text("FILE", PRICED)`Custom price book as a CSV or Excel file, in the format that the Cost page exports.`,
   confirmPrices: readBy(splitList, "LIST", `${OF_ONE_PLAN} compare`)`
-    Suppress the warning about prices 100× above or below the built-in price. Accepts price IDs or "all".`,
+    Suppress the warning for custom prices that differ from the built-in price by a factor of 100 or more.
+    Accepts price IDs or "all".`,
   format: {
     ...choice("FORMAT", formats)`Output format.`,
     helpByCommand: {
-      plan: `Output format. Three formats produce CSV: bom (the bill of materials), order (the items to purchase) and
-        csv (a detailed BOM with all columns).`
+      plan: `Output format. Use bom for a summary BOM, csv for a detailed BOM, or order for a purchase list. All three
+        are written as CSV.`
     }
   },
   details: toggle("plan")`
@@ -94,13 +95,13 @@ export const flags = {
       compare: "Exit with status 3 if the last scenario meets any of these comma-separated conditions. ((conditions))",
       grow: "Exit with status 3 if any month meets any of these comma-separated conditions. ((conditions))",
       verify:
-        "Exit with status 3 only for these comma-separated conditions, instead of for missed targets. ((conditions))"
+        "Comma-separated conditions that cause exit status 3. By default, any missed performance target does. ((conditions))"
     }
   },
   today: readBy(readDay, "DATE", "plan compare grow config verify")`
     Date to plan from, such as 2027-01-31. Orders due earlier are marked late. Default: the current date.`,
   neededBy: readBy(readDay, "DATE", "plan")`
-    Required delivery date for the order. Implies --format order. Default: the earliest possible date.`,
+    Date by which the hardware must be delivered. Implies --format order. Default: the earliest possible date.`,
   out: {
     ...text("PATH", "config sweep prices")`Output file. It must not exist unless you add --force.`,
     helpByCommand: {config: "Output directory. It must be empty unless you add --force."}
@@ -113,7 +114,7 @@ export const flags = {
     }
   },
   with: readBy(readNames, "NAME,...", "config")`
-    Optional files to add. By default, only the required files are generated. ((parts))`,
+    Optional files to add. The files that your plan requires are always generated. ((parts))`,
   diff: text(
     "DIR",
     "config"
@@ -125,7 +126,8 @@ export const flags = {
   kubernetesVersion: text("VERSION", "config")`Kubernetes minor version, such as v1.33. Default: ((kubernetes)).`,
   fio: text("FILE...", "verify")`JSON output of fio from one or more nodes. Repeat the flag for each file.`,
   prometheus: text("FILE...", "verify")`
-    Query results from the "--print promql" script, or a single result in a file named after its query.`,
+    Query results from the "--print promql" script, or one result in a file named after its query ID, such as
+    etcd-size.json.`,
   objects: text("FILE...", "verify")`Cluster API objects, as listed by kubectl or by the "--print kubectl" script.`,
   managementCluster: {
     ...text("ID", "verify config")`Management cluster that was measured, such as mc2. Default: the largest.`,
@@ -133,15 +135,16 @@ export const flags = {
   },
   print: {
     ...choice("TOOL", scripts)`Print the command or script that collects the measurements.`,
-    helpByCommand: {cluster: "Print the snapshot script."}
+    helpByCommand: {cluster: "Print the script that collects the usage snapshot."}
   },
   growth: text("FILE", OF_ONE_PLAN)`JSON file with growth settings only. Flags override its values.`,
-  step: readBy(readStep, "N", OF_ONE_PLAN)`Months of growth that each purchase covers. Overrides --purchase-months.`,
+  step: readBy(readStep, "N", OF_ONE_PLAN)`Alias for --purchase-months. Takes precedence if both are set.`,
   uncertain: {
     ...readBy(readMarks, "LIST", "risk grow")`Comma-separated ranges for uncertain parameters. ((ranges))`,
     helpByCommand: {
       grow: `Comma-separated ranges for uncertain parameters, including growth settings such as growth/clustersPercent.
-        This flag, --draws or --seed adds probabilities and P10 to P90 ranges to the forecast. ((ranges))`
+        If you set --uncertain, --draws or --seed, the forecast includes P10 to P90 ranges and the probability of
+        exceeding each limit. ((ranges))`
     }
   },
   draws: readBy(readDraws, "N", "risk grow")`Number of simulations. Default: ((draws)).`,

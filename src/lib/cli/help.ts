@@ -35,8 +35,14 @@ const commonFlags: Readonly<Record<string, readonly Key[]>> = {
 
 /** What the help adds to a setting's description, which it shares with the site. */
 const commandLineNotes: Readonly<Partial<Record<FieldKey, string>>> = {
-  clustersPercent: "Set the period with --per. --growth-percent overrides this flag.",
-  ownBook: "To load a price book in the CLI, use --price-file instead."
+  clustersPercent:
+    "Set the period with --per. For an annual rate, you can use --growth-percent instead, which takes precedence.",
+  ownHosts: "usedPercent is the utilization of memory, disk and CPU. Set cpuPercent if CPU utilization differs."
+};
+
+/** Replaces the description of a setting if the site's text does not apply to the CLI. */
+const commandLineHelp: Readonly<Partial<Record<FieldKey, string>>> = {
+  ownBook: "Name of a price book imported on the site. To load a price book in the CLI, use --price-file."
 };
 
 /** The column at which flag descriptions start. */
@@ -53,14 +59,14 @@ const places = {
     "",
     "hard: the plan is infeasible or exceeds a hard limit.",
     "soft: the plan is infeasible or exceeds a hard or soft limit.",
-    "policy: same as soft, or the plan exceeds --policy-cap.",
+    "policy: the plan is infeasible or exceeds a hard limit, a soft limit or --policy-cap.",
     "quota: the plan exceeds --quota or a default provider quota. Quotas that cannot be checked are listed.",
     '"cost>50000": the amortized monthly cost exceeds $50,000.'
   ].join("\n"),
   ranges: [
     "",
-    "Low, likely, high: input/clusters=250~300~400",
-    "P10, P50, P90 (prefix with P): price/onprem/pue=P1.4~1.5~1.8",
+    "Low, likely and high values: input/clusters=250~300~400",
+    "10th, 50th and 90th percentiles (put P before the first value): price/onprem/pue=P1.4~1.5~1.8",
     "Fixed value: price/onprem/pue=1.5",
     'To list the IDs, run "headroom risk --rows parameters".'
   ].join("\n")
@@ -151,12 +157,12 @@ function fieldEntry(key: FieldKey): Entry {
   const field: Field = fields[key];
   const {value, sentences} = describeValues(field, flagOf(key));
   const note = key === "provider" ? describeManagedServices() : commandLineNotes[key];
-  return {value, sentences: [joinLines(field.help), note, ...sentences]};
+  return {value, sentences: [commandLineHelp[key] ?? joinLines(field.help), note, ...sentences]};
 }
 
 function describeManagedServices(): string {
   const services = runsOnChoices.flatMap(({id, input}) => (input.managedControlPlane ? id : []));
-  return `If both the workload and management clusters run on managed Kubernetes, use ${formatList(services, "or")}. The in-memory provider is for testing.`;
+  return `In addition to the values below, you can use ${formatList(services, "or")} to run both the workload and management clusters on managed Kubernetes. The in-memory provider is for testing.`;
 }
 
 /** Describes the values that a scenario field accepts, and its default. */
@@ -220,7 +226,7 @@ function nameOption(option: string, {words}: ChoiceField, flag: string): string 
   const label = words?.[option];
   const letters = (text: string) => text.toLowerCase().replace(/[^a-z\d]/g, "");
   return label && name === option && !letters(label).includes(letters(name))
-    ? `${name} (${label.replace(/^Hosted \((.*)\)$/, "$1")})`
+    ? `${name} (${label.replace(/^Hosted \((.*)\)$/, "$1").replace(/ \((.*)\)$/, ", $1")})`
     : name;
 }
 

@@ -124,14 +124,14 @@ function findMismatches(designs: ByMethod<Design>, rows: readonly ComparisonRow[
   for (const method of sizingMethods) {
     const subject = method === "guide" ? "The guide's design" : "The calculated sizing";
     const exceeded = designs[method].plan.limits.find(({status}) => status === "over");
-    if (exceeded) mismatches.push({kind: "limit", text: `${subject} is overloaded: ${limitUsed(exceeded)}.`});
+    if (exceeded) mismatches.push({kind: "limit", text: `${subject} exceeds a limit: ${limitUsed(exceeded)}.`});
   }
 
   const {platform} = calculated.plan;
   if (platform && !platform.id.startsWith("nkp"))
     mismatches.push({
       kind: "platform",
-      text: `The guide is written for NKP, but this plan uses ${namePlatform(platform.name)}.`
+      text: `The guide assumes that the management clusters run NKP. In this plan, they run ${namePlatform(platform.name)}.`
     });
   return mismatches;
 }

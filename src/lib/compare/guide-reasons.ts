@@ -113,8 +113,8 @@ function explainRedundancy(guide: BomGroup, calculated: BomGroup, designs: Desig
   const tolerated = (members: number) => Math.floor((members - 1) / 2);
   const text =
     guide.tier === "etcd" && countEtcdMembers(designs.guide) === guideNodes
-      ? `The guide's ${guideNodes} members tolerate ${formatCount(tolerated(guideNodes), "failures")}, ` +
-        `and the calculated ${calculatedNodes} tolerate ${tolerated(calculatedNodes)}.`
+      ? `The guide's ${guideNodes}-member cluster tolerates ${formatCount(tolerated(guideNodes), "failures")}. ` +
+        `The calculated ${calculatedNodes}-member cluster tolerates ${formatCount(tolerated(calculatedNodes), "failures")}.`
       : `The guide has ${guideNodes} nodes per management cluster, and the calculated sizing has ${calculatedNodes} (N+1).`;
   return {kind: "redundancy", text};
 }
@@ -174,7 +174,10 @@ function citeEvidence(tier: TierId, {platform}: Plan, evidence: readonly Evidenc
     const minimum = platform.minimum
       ? ` ${namePlatform(platform.name)} requires at least ${formatNumber(platform.minimum.vcpu)} vCPU per management cluster.`
       : "";
-    return {kind: "estimate", text: `Growth in platform load is estimated, not measured.${minimum}`};
+    return {
+      kind: "estimate",
+      text: `The increase in platform resource usage with fleet size is estimated, not measured.${minimum}`
+    };
   }
 
   const benchmark = benchmarks[tier];
@@ -182,6 +185,6 @@ function citeEvidence(tier: TierId, {platform}: Plan, evidence: readonly Evidenc
   const highest = greatest(candidates, ({measured}) => measured);
   if (!benchmark || !highest) return undefined;
   const memoryGB = highest.unit === "MB" ? highest.measured / 1_000 : highest.measured;
-  const text = `Measured: ${benchmark.subject} used ${formatShort(memoryGB)} GB (${highest.at}).`;
+  const text = `Measured: ${benchmark.subject} used ${formatShort(memoryGB)} GB of RAM (${highest.at}).`;
   return {kind: "measurement", text, evidenceId: highest.id};
 }

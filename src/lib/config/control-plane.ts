@@ -268,7 +268,7 @@ export function seatsOf(context: ConfigContext) {
     whyShares:
       wanted >= least
         ? `${wanted} shares cover the controllers' request rate`
-        : `${wanted} shares would cover the controllers' request rate. The plan uses ${least} so that Cluster API gets more concurrency than it has in the default ${SHARED} priority level`,
+        : `With ${least} shares, the controllers get more concurrency than in ${SHARED}, their default priority level. Their request rate alone requires only ${wanted}`,
     /** Of the new level with the in-flight limits raised, and with them left as they are. */
     own: nominalSeats(total, shares, all + shares),
     ownUnraised: nominalSeats(given, shares, all + shares),

@@ -79,8 +79,10 @@ export function valuesSentence(files: readonly ConfigFile[], versions: ConfigVer
   const values = distinctValues(files);
   const set = values.filter(({isDefault}) => !isDefault).length;
   const left = values.length - set;
-  const kept = left ? ` and leave ${formatNumber(left)} at the default` : "";
-  return `The files set ${formatCount(set, "values")}${kept}. They target ${versionsText(versions, plan)}.`;
+  const kept = left
+    ? ` Another ${formatNumber(left)} ${left === 1 ? "was checked and needs" : "were checked and need"} no change.`
+    : "";
+  return `The files override ${formatCount(set, "settings")}.${kept} The files target ${versionsText(versions, plan)}.`;
 }
 
 /** The versions in words: "Cluster API v1.14, CAPX v1.10, etcd v3.7 and Kubernetes v1.36". */

@@ -150,7 +150,11 @@ function closestLimitsSection(forecast: Forecast, withNotes = false): string {
   const {rows} = roomAhead(forecast);
   const table = closestLimitsTable(rows, forecast.months.at(-1)?.fleet.date);
   const hasSeveral = (forecast.months[0]?.plan.management.clusters ?? 1) > 1;
-  const scope = hasSeveral && "Node CPU and memory are totals. Scaling limits apply per management cluster.";
+  const scope =
+    hasSeveral &&
+    wrap(
+      "Node CPU and memory rows cover all management clusters. Object and VM limits apply to each management cluster."
+    );
   return section(CLOSEST_LIMITS_TITLE, table, withNotes ? closestLimitsNotes(rows) : scope);
 }
 
@@ -192,7 +196,7 @@ function requirementsSection(plan: Plan): string {
   const isManaged = plan.bill.some((line) => isRunByCloud(line, plan));
   const scope = isManaged ? ", including the managed control plane (not counted in the BOM)" : "";
   return section(
-    "Requirements per node or pod (vCPU and RAM before rounding up to available sizes)",
+    "Minimum requirements per node or pod",
     formatTable(["COMPONENT", "COUNT", "vCPU", "RAM", "DISK", "DISK TYPE", "MIN. IOPS", "MAX. P99 FSYNC"], rows),
     `Total: ${formatNumber(vcpu.plan)} vCPU, ${formatNumber(memoryGiB.plan)} GiB RAM${scope}`
   );

@@ -128,7 +128,7 @@ function takeoverWords(loss: LossValues, consequence: Consequence, plan: PlanVal
   const exceeds = over
     .filter((limit) => isTaken && (isBeyond ? limit.class === "hard" : !limit.alreadyOver))
     .map(({words}) => words);
-  const told = {takers, limits: exceeds.join("; "), ...hardwareOf(missing, catalog), places, isAnew};
+  const told = {takers, limits: exceeds.join(", and "), ...hardwareOf(missing, catalog), places, isAnew};
   const sentences = [
     ...(outcome !== "goes-on" || scope === "site" ? [`takeover/${outcome}${isTaken && isAnew ? "/anew" : ""}`] : []),
     ...(exceeds.length && !isBeyond ? ["takeover-limits"] : [])
@@ -155,7 +155,7 @@ export function survivedSentence(failure: Pick<Failure, "rows">, catalog: Catalo
   const worst = failureScopes.map((scope) => worstFailure(failure, scope));
   const overLimit = worst
     .filter(limitsExceeded)
-    .map((row) => say(catalog, "survives/beyond", {scope: scopeWords[row.scope], limits: row.exceeds.join("; ")}));
+    .map((row) => say(catalog, "survives/beyond", {scope: scopeWords[row.scope], limits: row.exceeds.join(", and ")}));
   const warning = overLimit.length ? [say(catalog, "survives/not-redundant")] : [];
 
   const verdicts = (["no", "more", "yes"] as const).flatMap((verdict) => {
@@ -173,7 +173,7 @@ export function survivedSentence(failure: Pick<Failure, "rows">, catalog: Catalo
 export function describeRedundancyGap(failure: Pick<Failure, "rows">, catalog: Catalog): string {
   const row = worstFailure(failure, "management-cluster");
   const overLimit = ({scope, exceeds}: FailureRow) =>
-    say(catalog, "redundancy/limits", {scope: scopeWords[scope], limits: exceeds.join("; ")});
+    say(catalog, "redundancy/limits", {scope: scopeWords[scope], limits: exceeds.join(", and ")});
 
   if (row.down.clusters > 0) return say(catalog, "redundancy/hosted", {down: row.down.clusters});
   if (row.outcome === "restored")

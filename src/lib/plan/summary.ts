@@ -22,7 +22,7 @@ export function describeDesign({scenario, management}: Plan): string {
 /** Returns the reason why the plan cannot be built or exceeds a limit, or "" if there is none. */
 export function describeProblem(planned: Plan, catalog: Catalog): string {
   const exceeded = planned.limits.find(({status}) => status === "over");
-  return infeasibleText(planned, catalog) || (exceeded ? `Load is too high: ${limitUsed(exceeded)}.` : "");
+  return infeasibleText(planned, catalog) || (exceeded ? `A limit is exceeded: ${limitUsed(exceeded)}.` : "");
 }
 
 /** Returns the limit that sets the number of management clusters, or else the closest limit. */
@@ -33,10 +33,10 @@ export function describeConstraint({management, needed, limits, binding}: Plan):
   // With one management cluster per region, every limit asks for the same number, so none of them decides it.
   const hasSeveralInRegion = management.regions.some(({managementClusters}) => managementClusters > 1);
   if (deciding && hasSeveralInRegion && strictest?.managementClusters === management.clusters)
-    return `The limit on ${lowerFirst(deciding.label)} determines the number of management clusters.`;
+    return `The number of management clusters is determined by the limit on ${lowerFirst(deciding.label)}.`;
 
   const closest = limits.find(({id}) => id === binding);
-  return closest ? `Closest limit: ${lowerFirst(closest.label)}, at ${formatPercent(closest.utilisation)}.` : "";
+  return closest ? `Closest limit: ${lowerFirst(closest.label)}, ${formatPercent(closest.utilisation)} used.` : "";
 }
 
 /** Compares the plan with the other sizing method: the guide's design for a calculated plan, and the reverse. */
@@ -45,7 +45,9 @@ export function describeOtherSizing(planned: Plan, catalog: Catalog): string {
   const other = plan({...planned.scenario, basis: isGuide ? "demand" : "guide"}, catalog);
   const tier = catalog.tiers.find(({id}) => id === planned.tier.id)?.label ?? upperFirst(planned.tier.id);
 
-  const subject = isGuide ? "Calculated sizing" : `The NKP scaling guide's ${tier} design`;
+  const subject = isGuide
+    ? "For comparison, calculated sizing"
+    : `For comparison, the unofficial NKP scaling guide's ${tier} design`;
   const clusters = formatCount(other.management.clusters, "management clusters");
   const vcpu = formatNumber(hardwareOf(other).vcpu.plan);
   const exceeded = other.limits.find(({status}) => status === "over");

@@ -26,14 +26,14 @@ export const growthFields = {
   milestones: field("Growth", "Milestones", {type: "milestones", most: 120}, [])`
     Each milestone has a date, a cluster count and an optional machine count. If you omit the machine count, the current average cluster size is used.`,
   start: field("Growth", "Start date", {type: "date"}, "auto")`
-    Start date of the forecast. Auto uses the first day of next month. If the plan buys servers, Auto uses the first day of the month after delivery.`,
+    Start date of the forecast. Auto uses the first day of next month. If the plan requires new servers, Auto uses the first day of the month after delivery.`,
   startsOnDelivery: field("Growth", "Start after server delivery", toggle, true)`
-    If the plan buys servers, start the forecast after they are delivered. A forecast with a target cluster count or milestones starts next month regardless.`,
+    Start the forecast after new servers are delivered. Ignored if you set a target cluster count or milestones.`,
   horizon: field("Growth", "Planning horizon", wholeFrom(1, 120, "months"), 36)`
     Number of months to plan for if no end date is set, up to 10 years.`,
   leadMonths: field("Growth", "Hardware lead time", wholeFrom(0, 60, "months"), 3)`
     Calendar months from ordering hardware to using it, including racking and installation. Confirm the lead time with your vendor.`,
-  leadDays: field("Growth", "Additional lead time", wholeFrom(0, 365, "days"), 0)`
+  leadDays: field("Growth", "Additional hardware lead time", wholeFrom(0, 365, "days"), 0)`
     Calendar days to add to the hardware lead time.`
 };
 

@@ -170,7 +170,7 @@ export function targetsByDemand(targets: readonly TargetValues[], demand: Demand
       ceil({disk writes per etcd write}${rule("etcd-ios-per-write")}
       × {peak writes/s}${demand.peakWritesPerSecond.likely}))`;
     const reason =
-      "The highest published requirement for this fleet size (excluding the unofficial guides), or etcd's write load during an upgrade if that is higher";
+      "The higher of two values: the largest officially published requirement for this fleet size, and etcd's estimated write load during a fleet upgrade";
     return {...target, value, reason};
   });
 }

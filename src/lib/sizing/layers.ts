@@ -168,7 +168,7 @@ export function askedLayers({management, demand}: Fleet, context: Context): Bill
   return [
     isGlobal
       ? globalLine("federation-controller", "Federation controller", control)
-      : globalLine("fleet-control-plane", "Fleet control plane", control),
+      : globalLine("fleet-control-plane", "Fleet controller control plane", control),
     globalLine("fleet-workers", "Fleet controller workers", workers),
     ...(isGlobal && scenario.centraliseMetrics ? hubLines(management, demand(), context) : [])
   ];

@@ -67,9 +67,9 @@ export const workloadFields = {
     How long this cluster's Prometheus retains samples.`,
   traced: field("tracing", "Trace sampling rate", percent, 1)`
     Percentage of fast, successful requests that are traced.`,
-  errors: field("tracing", "Failed requests (all traced)", percent, 0.5)`
+  errors: field("tracing", "Error rate", percent, 0.5)`
     Percentage of requests that fail. All failed requests are traced.`,
-  slow: field("tracing", "Requests over 1 s (all traced)", percent, 0.5)`
+  slow: field("tracing", "Requests slower than 1 second", percent, 0.5)`
     Percentage of requests that take longer than one second. All slow requests are traced.`,
   packedNow: field("cost", "Current node utilization", percent, 40)`
     Pod requests as a percentage of node capacity.`,
@@ -79,8 +79,8 @@ export const workloadFields = {
     Percentage of nodes whose workloads tolerate interruption.`,
   spotSaving: field("cost", "Spot discount", percent, 70)`
     Savings on a spot instance compared with a regular instance. An unofficial scaling guide cites 70%.`,
-  members: field("federation", "Clusters in the federation", wholeFrom(1, 50_000, "clusters"), 100)`
-    Number of clusters of this size in a federation.`
+  members: field("federation", "Federated clusters", wholeFrom(1, 50_000, "clusters"), 100)`
+    Number of clusters of this size that a multicluster tool, such as Karmada, manages together.`
 } satisfies Record<string, NumberField | SwitchField>;
 
 export type WorkloadKey = keyof typeof workloadFields;

@@ -52,7 +52,7 @@ function ruleOf(row: AlertRow, context: FleetContext) {
   const found = inTable === undefined ? undefined : thresholds[row.id]?.(context, inTable);
   const written = {
     value: inTable ?? "any match",
-    why: "Fixed alert threshold that does not depend on fleet size",
+    why: "The alert uses this threshold for every fleet size",
     source: row.source
   };
   return {
