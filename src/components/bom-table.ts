@@ -264,9 +264,9 @@ export function bomFootnote({live: {plan, catalog}}: BomView, namesServers = tru
     "p",
     "footnote",
     servers && namesServers && [el("b", "", servers), " "],
-    servers && "Server cost is split across the tiers. ",
+    servers && "Server cost is allocated to the rows by vCPU, memory and disk. ",
     "IOPS and latency are the strictest per-disk targets in each row. ",
-    `Disk sizes are rounded up to a multiple of ${DISK_STEP_GIB} GiB, but priced at the exact size. `,
+    `Disk sizes are rounded up to a multiple of ${DISK_STEP_GIB} GiB. Costs use the unrounded size. `,
     "The amortized monthly cost includes hardware depreciation and prepaid commitments. ",
     COST_ROUNDING_NOTE
   );

@@ -79,7 +79,7 @@ const tableLabels: Labels = {
   rules: "Model: rules",
   sentences: "Text: messages",
   seriesPerObject: "Model: time series per object",
-  settings: "Both scaling guides: settings",
+  settings: "NKP and CAPI scaling guides: settings",
   sources: "Sources: bibliography",
   spreads: "Model: uncertainty ranges",
   stated: "NKP scaling guide: stated totals",
@@ -166,6 +166,7 @@ const columnLabels: Labels = {
   printedClusters: "Clusters as stated",
   printedMembers: "Members as stated",
   printedOverhead: "Overhead as stated",
+  rank: "Order",
   read: "Accessed",
   replicasFrom: "Objects for three replicas",
   sentence: "Message",
@@ -208,7 +209,7 @@ const abbreviations: Labels = {
 };
 
 const units: Labels = {KB: "kB", MBps: "MB/s", Millicores: "millicores", Ms: "ms", Percent: "%", Seconds: "s"};
-const bounds: Labels = {Below: "exclusive maximum", From: "minimum", High: "high", Low: "low", To: "maximum"};
+const bounds: Labels = {Below: "less than", From: "minimum", High: "high", Low: "low", To: "maximum"};
 
 /** Matches a column name with an optional unit and bound, such as "memoryGiBLow". */
 const COLUMN_NAME = /^(.+?)(KB|MBps|[MG]i?B|TB|Millicores|Ms|Percent|Seconds)?(Below|From|High|Low|To)?$/;

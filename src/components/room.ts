@@ -25,11 +25,11 @@ export function roomTable(rows: readonly RoomRow[], until?: string, limits: Plan
     return {
       Resource: html`${row.name} <small>${row.note}</small>`,
       " ": html`<span class="meter" aria-hidden="true" style=${{"--full": full}}><i class="later" style=${{width: part(row.later ?? 0, row.capacity)}}></i><i style=${{width: part(row.used, row.capacity)}}></i></span>`,
-      Current: isExplained
+      "Current usage": isExplained
         ? html`<span>${number(row.used, `limits.${row.id}.demand`, () => used)} of ${number(row.capacity, `limits.${row.id}.usable`, () => capacity)}</span>`
         : now,
       ...(until && {[dateText(until)]: html`<span>${later}</span>`}),
-      Capacity: html`<b class=${ends && "soon"}>${enough}</b> <small>${ends}</small>`
+      "Runs out at": html`<b class=${ends && "soon"}>${enough}</b> <small>${ends}</small>`
     };
   });
   const bars = until

@@ -20,7 +20,7 @@ export function storageHeading({targets, scenario}: Plan): string {
   const isNvme = targets.some(({metric, value}) => metric === "disk-class" && value === "NVMe");
   const iops = formatNumber(targetValue(targets, "iops") ?? 0);
   const ms = formatNumber(targetValue(targets, "fsync-p99") ?? 0);
-  return `etcd requires ${isNvme ? "NVMe SSDs" : "SSDs"} with at least ${iops} IOPS and p99 fsync latency under ${ms} ms`;
+  return `etcd requires ${isNvme ? "NVMe SSDs" : "SSDs"} with at least ${iops} IOPS and p99 fsync latency of ${ms} ms or less`;
 }
 
 /** Returns the sentences that qualify the heading: why the plan is infeasible, and the IOPS of disks that etcd shares. */
@@ -33,13 +33,15 @@ export function storageCaveats({plan, catalog}: LivePlan): HTMLElement {
     "span",
     "",
     problem && [el("b", "warning", problem), " "],
-    isShared && `Disks that etcd shares with other workloads require ${formatNumber(sharedIops)} IOPS.`
+    isShared &&
+      `In this plan, etcd shares a disk with other workloads, so that disk needs ${formatNumber(sharedIops)} IOPS.`
   );
 }
 
 export function diskTable({plan, catalog}: LivePlan): HTMLElement {
   const guide = findGuideDiskTargets(plan.tier.id, catalog);
   const scaleTier = scaleTierName(plan.tier.id, catalog);
+  const guideTier = scaleTierName(guide.scaleTier, catalog);
   const disks = listDiskTargets(plan);
   const rows = disks.map(({line, name, tier, count, sizeGiB}) => ({
     Tier: el("span", "", tier && el("i", `swatch tier-${tier}`), name),
@@ -48,12 +50,12 @@ export function diskTable({plan, catalog}: LivePlan): HTMLElement {
     Type: line.storageClass || "Any",
     "Min. IOPS": number(line.iops, `bill.${line.id}.iops`),
     "p99 write latency": number(line.latencyMs, `bill.${line.id}.latencyMs`, atMost),
-    [`NKP scaling guide (${scaleTier})`]: line.hostsEtcd ? guideCell(guide) : "–"
+    [`NKP scaling guide (${guideTier})`]: line.hostsEtcd ? guideCell(guide) : "–"
   }));
 
   const fallback =
     guide.scaleTier !== plan.tier.id &&
-    ` It has none for the ${scaleTier} scale tier, so the table shows its ${scaleTierName(guide.scaleTier, catalog)} targets.`;
+    ` The guide has no targets for your fleet's tier (${scaleTier}), so the table shows the ${guideTier} targets.`;
   const hasEtcd = disks.some(({line}) => line.hostsEtcd);
   return el(
     "div",

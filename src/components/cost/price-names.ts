@@ -70,7 +70,7 @@ export function priceSourceLink(id: string, {sources}: Catalog): HTMLElement | s
   if (!source) return id;
 
   const href = `./measurements.html#${id}`;
-  if (id === "headroom") return el("a", {href}, "Headroom estimate");
+  if (id === "headroom") return el("a", {href}, "Built-in estimate");
   const publisher = source.publisher !== "Various" && ` (${source.publisher})`;
   return el("small", "", el("a", {href}, source.title), publisher);
 }

@@ -46,7 +46,7 @@ export function providerComparison(result: Background<readonly ProviderOption[]>
     "Monthly",
     "Amortized monthly",
     label,
-    "Amortized monthly cost per CPU thread"
+    "Amortized monthly per hardware thread"
   ];
 
   return el(
@@ -69,6 +69,7 @@ function describeAssumptions({plan: {scenario}, currency, value}: Background<rea
     });
   const notes = [
     "All rows assume the same fleet and growth. On-premises costs include hardware.",
+    "The last column counts the physical CPU threads that you pay for, which can differ from the vCPU count.",
     scenario.discountPercent > 0 && `Your ${formatNumber(scenario.discountPercent)}% discount applies to every cloud.`,
     ...residuals,
     value.some(({unpriced}) => unpriced) && "A plus sign (+) means that some items are not priced."

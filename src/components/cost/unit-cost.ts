@@ -58,7 +58,7 @@ function describeMarginalCost(next: MarginalCost): string {
   if (exceededLimit) return `${subject} exceeds a limit: ${exceededLimit}.`;
   if (threshold) {
     const added = formatCount(addedManagementClusters, "more management clusters");
-    return `${subject} requires ${added}, starting at a fleet of ${formatNumber(threshold)} clusters.`;
+    return `${subject} requires ${added}. The expansion is needed when the fleet reaches ${formatNumber(threshold)} clusters.`;
   }
   if (amortized < 0) return `${subject} lowers the cost, because the larger plan fits a cheaper mix of hardware.`;
   if (!amortized) return `${subject} costs nothing, because the planned hardware has spare capacity.`;

@@ -28,7 +28,7 @@ export function sampleInput(fileInput: HTMLElement & {value: LoadedFiles}): HTML
 
   note.append(
     el("b", "", "This is a sample with synthetic data. "),
-    "It was not recorded from a real cluster, so do not run its commands. Your own plan and files are unchanged."
+    "Do not run the commands that it recommends on a real cluster. Your plan and files are unchanged."
   );
   fileInput.addEventListener("input", () => update(false));
   update(false);
@@ -48,6 +48,6 @@ export function metricScriptButtons({plan, catalog}: LivePlan, tables: VerifyTab
     "div",
     "row",
     scriptButton("Download Prometheus script", "headroom-promql.sh", () => promqlScript(plan, tables, catalog)),
-    scriptButton("Download object script", "headroom-objects.sh", () => tables.objectsScript)
+    scriptButton("Download object inventory script", "headroom-objects.sh", () => tables.objectsScript)
   );
 }

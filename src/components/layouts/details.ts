@@ -76,11 +76,11 @@ export function upgradeTable({plan, catalog}: LivePlan): HTMLElement {
     "Start day": from,
     "Duration (days)": days
   }));
-  const caption = "Each stage soaks on the new version for the recommended duration before the next stage begins.";
+  const caption = "Let each stage run on the new version for the number of days shown before you start the next stage.";
   return deferred(table(caption, rows));
 }
 
-const rttOrigins = {set: "Your input", estimated: "Estimated from distance", unknown: "Default"} as const;
+const rttOrigins = {set: "Your input", estimated: "Estimated from distance", unknown: "Assumed"} as const;
 
 export function latencyTable({input, catalog}: LivePlan): HTMLElement {
   const links = plansByLayout(input, catalog).flatMap(({id, plan, fleetRtt}) =>

@@ -10,12 +10,12 @@ import {el} from "../dom.js";
 import {limitTitle} from "../limits.js";
 import type {LivePlan} from "../live-plan.js";
 
-/** Returns, for example, "Closest limit: VMs per Prism Central, 60%". */
+/** Returns, for example, "Closest limit: VMs per Prism Central (60% used)". */
 export function describeClosestLimit({plan, catalog}: LivePlan): string {
   const {nearest} = limitVerdict(plan.limits, catalog);
   if (!nearest) return "No limits apply";
   const subject = nearest.status === "over" ? "Limit exceeded" : "Closest limit";
-  return `${subject}: ${lowerFirst(limitTitle(nearest))}, ${formatPercent(nearest.utilisation)}`;
+  return `${subject}: ${lowerFirst(limitTitle(nearest))} (${formatPercent(nearest.utilisation)} used)`;
 }
 
 export function limitsLead({plan, catalog}: LivePlan): HTMLElement {
@@ -25,12 +25,15 @@ export function limitsLead({plan, catalog}: LivePlan): HTMLElement {
   return el("span", "", text.filter(Boolean).join(" "), " ", quotaWarning(plan, catalog));
 }
 
-function describeHeadroom({usable, capacity, status}: Limit, {scenario}: Plan): string {
+function describeHeadroom({usable, capacity, status, label}: Limit, {scenario}: Plan): string {
   if (usable >= capacity || status === "over") return "";
   const headroom = `With ${formatPercent(scenario.headroomPercent / 100)} headroom, the usable limit is ${formatShort(usable)}`;
   const isAutomatic =
     scenario.managementClusters === "auto" && scenario.layout === "auto" && scenario.basis !== "guide";
-  return isAutomatic ? `${headroom}. Beyond that, the plan adds a management cluster.` : `${headroom}.`;
+  const addition = label.includes("Prism Central")
+    ? "a management cluster with its own Prism Central"
+    : "a management cluster";
+  return isAutomatic ? `${headroom}. Above that, the plan adds ${addition}.` : `${headroom}.`;
 }
 
 function quotaWarning(plan: Plan, catalog: Catalog): HTMLElement | undefined {

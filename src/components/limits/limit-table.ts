@@ -4,7 +4,7 @@ import {limitClassWords} from "../../lib/catalog/vocabulary.js";
 import {shortMonthText} from "../../lib/growth/dates.js";
 import type {LimitForecast, LimitsForecast} from "../../lib/growth/limits-forecast.js";
 import type {Limit} from "../../lib/sizing/limits.js";
-import {formatCount, formatPercent, formatShort, lowerFirst, upperFirst} from "../../lib/text/format.js";
+import {formatCount, formatPercent, formatShort, upperFirst} from "../../lib/text/format.js";
 import {type Child, deferred, el} from "../dom.js";
 import {limitTitle} from "../limits.js";
 import type {Background, LivePlan} from "../live-plan.js";
@@ -32,7 +32,7 @@ export function limitTable(live: LivePlan, forecast?: Background<LimitsForecast>
 function todayCells(limit: Limit): Record<string, HTMLElement | string> {
   const {id, demand, usable, capacity, unit, utilisation, withoutFlags, needs} = limit;
   const at = (field: string) => `limits.${id}.${field}`;
-  const source = `${upperFirst(limitClassWords[limit.class])}, ${limit.by.replace(/^policy limit$/, "your setting")}`;
+  const source = `${upperFirst(limitClassWords[limit.class])}: ${limit.by.replace(/^policy limit$/, "your setting")}`;
   const hasOtherDefault = withoutFlags && withoutFlags.utilisation !== utilisation;
   return {
     Resource: el("span", "", limitTitle(limit), el("small", "", source)),
@@ -56,7 +56,7 @@ function forecastCells({id}: Limit, forecast: LimitsForecast, isCurrent: boolean
   const {clusters, runsOut} = resources.find((row) => row.id === id) ?? {};
   const ahead = limits.find((limit) => limit.id === id);
   return {
-    "Full at": cell(clusters ? formatCount(clusters, "clusters") : "–", runsOut ? shortMonthText(runsOut) : ""),
+    "Runs out at": cell(clusters ? formatCount(clusters, "clusters") : "–", runsOut ? shortMonthText(runsOut) : ""),
     [`Utilization in ${shortMonthText(months.at(-1)?.date ?? "")}`]: cell(
       ahead ? formatPercent(ahead.last) : "–",
       ahead && describeOutlook(ahead)
@@ -77,15 +77,12 @@ function describeOutlook({nearFrom, overFrom, mend}: LimitForecast): string {
 
 function describeColumns({plan: {limits, scenario}}: LivePlan): string[] {
   const forecast =
-    "“Full at” is the fleet size at which today's management clusters reach the usable limit. " +
+    "“Runs out at” is the fleet size at which today's management clusters reach the usable limit. " +
     "Forecast utilization assumes that you add management clusters and Prometheus instances as planned.";
-  const example = limits.find(({usable, capacity}) => usable < capacity);
-  if (!example) return [forecast];
+  if (!limits.some(({usable, capacity}) => usable < capacity)) return [forecast];
 
-  const {label, demand, usable, utilisation} = example;
   const headroom =
-    `The usable limit is the limit minus ${formatPercent(scenario.headroomPercent / 100)} headroom, although some rows reserve none. ` +
-    `Utilization of ${lowerFirst(label)} is ${formatPercent(utilisation)} of the limit (shown here), ` +
-    `or ${formatPercent(demand / usable)} of the usable limit (shown on the Overview).`;
+    `The usable limit leaves ${formatPercent(scenario.headroomPercent / 100)} headroom, except in rows where it equals the limit. ` +
+    "This page shows utilization as a percentage of the full limit. The Overview uses the usable limit, so its percentages can be higher.";
   return [headroom, forecast];
 }

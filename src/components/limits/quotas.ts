@@ -38,7 +38,7 @@ export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
 
   const file = download("Quotas (CSV)", "quotas", "csv", (shown) => csvOf(quotaColumns, quotaLines(shown, catalog)));
   const countsVcpu = defaults.some(({against}) => against.startsWith("vcpu"));
-  const editSizes = countsVcpu && button("Enter your machine sizes", () => editField("machineSizes"));
+  const editSizes = countsVcpu && button("Enter workload cluster machine sizes", () => editField("machineSizes"));
   return el("div", "", table("Provider quotas", rows, {few: 20}), el("p", "row", file, editSizes));
 }
 

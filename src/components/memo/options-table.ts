@@ -55,7 +55,7 @@ function optionsTable(state: MemoState): HTMLElement {
 export function tierComparison(state: MemoState): HTMLElement {
   const {memo, forecast} = state;
   if (memo.options.length === 1)
-    return el("p", "", "There is only one option. Change any setting to create a second option.");
+    return el("p", "", "There is nothing to compare yet. Edit the plan to create a second option.");
 
   const rows = compareTiers(memo.options, forecast.currency).map((row) => optionRow(row, state));
   const table = comparisonTable("Amortized monthly cost by tier", state, el("tbody", "", rows));

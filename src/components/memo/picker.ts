@@ -76,8 +76,8 @@ export function optionPicker({memo, inputs, omitted, canCompareLayouts}: MemoSta
     el(
       "p",
       "footnote",
-      "Change any setting to create a new option, then save the option with File → Save for comparison.",
-      memo.options.length > 1 && " The selected option applies to all pages."
+      "To add an option to this memo, edit the plan and choose File → Save for comparison.",
+      memo.options.length > 1 && " Every page shows the option that you select."
     )
   );
 }

@@ -34,7 +34,7 @@ export function memoBom(live: LivePlan, state?: MemoState): HTMLElement {
       "footnote",
       servers && [el("b", "", servers), " "],
       "IOPS and latency are the strictest per-disk targets in each row.",
-      cost?.priceBook === "onprem" && " Server cost is allocated to the tiers by vCPU, memory and disk.",
+      cost?.priceBook === "onprem" && " Server cost is allocated to the rows by vCPU, memory and disk.",
       ` ${COST_ROUNDING_NOTE}`
     )
   );

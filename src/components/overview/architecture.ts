@@ -87,7 +87,7 @@ export function architectureSection(
 
 function heading({plan}: LivePlan, architecture: Architecture): HTMLElement {
   const {basis} = plan.scenario;
-  const methods = {demand: "Calculated", guide: "Guide", ...(basis === "larger" && {larger: "Larger of the two"})};
+  const methods = {demand: "Calculated", guide: "NKP guide", ...(basis === "larger" && {larger: "Larger of the two"})};
   const sizeBy = segmentedControl("Sizing method", methods, basis, (next) => change({basis: next}));
   const download = async () => {
     const {architectureSvg} = await import("../../lib/export/architecture-svg.js");

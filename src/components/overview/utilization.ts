@@ -23,12 +23,16 @@ export function utilizationTable({value}: Background<OverviewDetails>): HTMLElem
         meter([{share, color: share > 1 ? "var(--warm)" : "var(--accent)"}]),
         el("small", "", now)
       ),
-      "Full at": el("span", "", enough, date ? el("small", "", date) : undefined)
+      "Runs out at": el("span", "", enough, date ? el("small", "", date) : undefined)
     };
   });
-  const element = table("Current utilization of usable capacity. Dates assume that no hardware is added.", cells, {
-    few: 4
-  });
+  const element = table(
+    "Current usage as a percentage of usable capacity, which excludes headroom. Dates assume that no hardware is added.",
+    cells,
+    {
+      few: 4
+    }
+  );
   element.classList.replace("stacks", "utilization");
   return deferred(element);
 }

@@ -94,7 +94,7 @@ export class ScaleMaps {
         if (signal.aborted) return;
         this.#draw(this.#state, maps, plannerFor(live));
         if (maps.isComplete)
-          this.#showProgress("complete", `Based on ${formatCount(maps.fleets.length, "fleet sizes")}`);
+          this.#showProgress("complete", `Based on ${formatCount(maps.fleets.length, "calculated plans")}`);
         else this.#showProgress("waiting", "Refining…");
       }
     } catch (error) {

@@ -52,6 +52,6 @@ export function fleetReadout(live: LivePlan, pointed: FleetPoint | undefined): H
     ),
     shown.problem
       ? el("p", "warning", convertAmounts(shown.problem, currency))
-      : el("p", "", `Closest limit: ${lowerFirst(shown.closestLimit)}, at ${formatPercent(shown.utilization)}`)
+      : el("p", "", `Closest limit: ${lowerFirst(shown.closestLimit)} (${formatPercent(shown.utilization)} used)`)
   );
 }

@@ -85,12 +85,12 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
     )
   );
   const body = [
-    row("NKP scaling guide architecture", ({tier}) => tier.architecture),
+    row("Architecture in the NKP guide", ({tier}) => tier.architecture),
     row("Example fleet", ({preset}) => describeExample(preset.input)),
     row("Dedicated nodes", ({preset}) => describeDedicatedNodes(preset.input)),
     row(
       "Sizing method",
-      (column) => pair(column, ({method}) => (method === "guide" ? "Guide" : "Calculated")),
+      (column) => pair(column, ({method}) => (method === "guide" ? "NKP guide" : "Calculated")),
       "methods"
     ),
     row("Management clusters", (column) => managementClusters(column, catalog)),
@@ -212,7 +212,7 @@ function describeDedicatedNodes(input: ScenarioInput): string {
 }
 
 function problemNote(tier: Tier, {problem}: ScaleTierRow): Child {
-  return [el("b", "", `The guide's ${tier.label} design. `), problem];
+  return [el("b", "", `The NKP guide's ${tier.label} design exceeds a limit. `), problem];
 }
 
 function describeAssumptions(catalog: Catalog): string {

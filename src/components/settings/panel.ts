@@ -36,9 +36,9 @@ const selects: Partial<Record<FieldKey, SelectOptions>> = combinedSelects;
 
 /** Descriptions for forms without a hint. The help of these fields describes the syntax of flags and links. */
 const formHelp: Partial<Record<FieldKey, string>> = {
-  regions: "Each region's share of the fleet. The first region hosts the fleet controller and Thanos, if enabled.",
+  regions: "Each region's share of the fleet. The first region also hosts any fleet-wide services, such as Thanos.",
   growthPercent: "Growth in workload clusters. Use a negative rate for a shrinking fleet.",
-  currency: "Prices are in USD. Costs are converted at this rate for display.",
+  currency: "Prices are in USD. To display costs in another currency, select it and enter an exchange rate.",
   residency: "The workload clusters in these regions are never managed from another region."
 };
 

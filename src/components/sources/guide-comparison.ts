@@ -82,7 +82,7 @@ function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Fore
 }
 
 function methodName(method: SizingMethod, {scaleTier}: GuideComparison): string {
-  return method === "guide" ? `Guide (${scaleTier})` : "Calculated";
+  return method === "guide" ? `NKP guide (${scaleTier})` : "Calculated";
 }
 
 function mismatchNote({mismatches, matchingChanges}: GuideComparison): HTMLElement {
@@ -102,7 +102,11 @@ function mismatchNote({mismatches, matchingChanges}: GuideComparison): HTMLEleme
 function matchButton(changes: ScenarioInput): Child {
   const {etcdMembers, ...components} = changes;
   if (Object.keys(components).length)
-    return changeButton("Match the guide's components", changes, "The plan now has the guide's components.");
+    return changeButton(
+      "Switch this plan to the guide's components",
+      changes,
+      "The plan now has the guide's components."
+    );
   if (!etcdMembers) return undefined;
   return changeButton(`Use ${etcdMembers} etcd members`, changes, `The plan now has ${etcdMembers} etcd members.`);
 }
@@ -112,14 +116,14 @@ function comparisonTable(comparison: GuideComparison): HTMLElement {
   const head = el(
     "tr",
     "",
-    ["BOM tier", ...names].map((name) => el("th", {scope: "col"}, name)),
+    ["Component", ...names].map((name) => el("th", {scope: "col"}, name)),
     ["Monthly cost (guide)", "Monthly cost (calculated)"].map((name) =>
       el("th", {scope: "col", class: "numeric"}, name)
     ),
     el("th", {scope: "col"}, "Why they differ")
   );
   const rows = comparison.rows.map((row) => tierRow(row, comparison));
-  const caption = "The guide's design and the calculated sizing, by BOM tier";
+  const caption = "The guide's design and the calculated sizing, by component";
   const table = el(
     "table",
     "",

@@ -16,7 +16,7 @@ const resourceNames: Readonly<Record<string, string>> = {
 };
 
 const guideTableNames: Readonly<Record<string, string>> = {
-  xl: "XL, one region",
+  xl: "XL, per region",
   "xl-three-regions": "XL, three regions"
 };
 
@@ -24,11 +24,11 @@ export function differenceTable({corrections}: Reference, catalog: Catalog): HTM
   const rows = corrections.map(({title, stated, used, evidence, sources}) => ({
     Topic: title,
     "The source says": el("div", "", stated, sourceLinks(sources, catalog)),
-    "Headroom uses": linkRelatedEntries(used),
+    "The model uses": linkRelatedEntries(used),
     Evidence: linkRelatedEntries(evidence)
   }));
   const ids = corrections.map(({id}) => id);
-  return table("Source statements and what Headroom uses instead", rows, {few: 8, ids});
+  return table("Source statements and what the model uses instead", rows, {few: 8, ids});
 }
 
 function linkRelatedEntries(text: string): HTMLElement {
@@ -46,12 +46,16 @@ export function statedTotalTable(totals: ReturnType<typeof auditTotals>): HTMLEl
       "Scale tier": guideTableNames[total.table] ?? tierName(total.table),
       Resource: resourceNames[total.quantity],
       "Stated total": total.printed,
-      "Row sum (low)": number(total.low, `stated.${total.id}.low`),
-      "Row sum (high)": number(total.high, `stated.${total.id}.high`)
+      "Sum of line items (low)": number(total.low, `stated.${total.id}.low`),
+      "Sum of line items (high)": number(total.high, `stated.${total.id}.high`)
     }));
-  return table("Where the guide's stated total differs from its rows, Headroom uses the sum of the rows", rows, {
-    few: 8
-  });
+  return table(
+    "Totals in the NKP guide that do not match its line items. The model uses the sum of the line items.",
+    rows,
+    {
+      few: 8
+    }
+  );
 }
 
 /** Shows what the Cluster API scaling document recommends for the plan's largest management cluster. */

@@ -14,9 +14,9 @@ export function testedRangeSummary({plan, catalog}: LivePlan): HTMLElement {
   const tested = ranges.filter(({here}) => here).length;
   const link = (count: number) => el("a", {href: "#constants"}, formatCount(count, "parameters"));
 
-  if (exceeded) return el("span", "", "This plan exceeds the fleet sizes tested for ", link(exceeded), ".");
-  const untested = `. The other ${ranges.length - tested} were not measured at a specific fleet size.`;
-  return el("span", "", "This plan is within the fleet sizes tested for ", link(tested), untested);
+  if (exceeded) return el("span", "", "This plan is outside the tested range for ", link(exceeded), " of the model.");
+  const untested = ` that were tested at a known fleet size. The model's other ${ranges.length - tested} parameters have no such range.`;
+  return el("span", "", "This plan is within the tested range for all ", link(tested), untested);
 }
 
 export function parameterTable({plan, catalog}: LivePlan): HTMLElement {
@@ -26,7 +26,7 @@ export function parameterTable({plan, catalog}: LivePlan): HTMLElement {
     Low: formatExact(constant.low),
     Likely: formatExact(constant.likely),
     High: formatExact(constant.high),
-    Unit: constant.unit,
+    Unit: constant.unit === "times" ? "×" : constant.unit,
     "Tested range": constant.measuredRange || "Not specified",
     "This plan": here ? number(here.value, here.path, formatShort) : "–",
     Status: here ? (beyond ? "Above range" : "Within range") : "–",
