@@ -189,7 +189,8 @@ function tierHeading(tier: Tier, isCurrent: boolean, {tiers}: Catalog): Child {
     el("b", "", tier.label),
     isCurrent && [" ", el("span", "tag", "Your tier")],
     el("small", "", `${span(tier.clustersFrom, tier.clustersTo, lower !== undefined)} clusters`),
-    el("small", "", `${span(tier.machinesFrom, tier.machinesTo, lower?.machinesBelow === null)} machines`)
+    el("small", "", `${span(tier.machinesFrom, tier.machinesTo, lower?.machinesBelow === null)} machines`),
+    isCurrent && el("small", "", "Figures are for the example fleet, not yours")
   ];
 }
 

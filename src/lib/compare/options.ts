@@ -8,6 +8,7 @@ import type {Plan} from "../plan/plan.js";
 import {findChangedSettings} from "../scenario/describe-changes.js";
 import {type FieldKey, fieldKeys, fields, fieldsOf, type ScenarioInput} from "../scenario/fields.js";
 import {formatLink} from "../scenario/link.js";
+import {openingScenario} from "../scenario/scale-tiers.js";
 import {formatCount, upperFirst} from "../text/format.js";
 import {formatSetting} from "./assumptions.js";
 import {MOST_COMPARED} from "./comparison.js";
@@ -43,6 +44,11 @@ export function arrangeOptions(
   today: string
 ): ArrangedOptions {
   const keyOf = (input: ScenarioInput) => scenarioKey(input, catalog, today);
+
+  // A saving against the example that the site opens with would be a saving against a fleet that does not exist.
+  if (!alternatives.length && keyOf(baseline) === keyOf(openingScenario))
+    return {inputs: [current], selected: 0, omitted: 0};
+
   const all = [baseline, ...alternatives.map((input) => withGrowthOf(current, input)), current];
   const distinct = Array.from(group(all, keyOf), ([key, [first = {}]]) => (key === keyOf(current) ? current : first));
 
