@@ -1,6 +1,6 @@
 60 clusters on own hosts:
   plan:
-    - "60 clusters and 1,200 machines need one management cluster: 7 VMs, 44 vCPU, 176 GiB RAM. Well within all limits. Closest limit: 1,200 VMs per Prism Central; the unofficial limit is 12,500 (confirm with Nutanix)."
+    - "60 clusters and 1,200 machines need one management cluster: 7 VMs, 44 vCPU, 176 GiB RAM. Well within all limits. Closest limit: 1,200 VMs per Prism Central vs. an unofficial limit of 12,500 (confirm with Nutanix)."
     - This plan costs $180/month on-premises. Licenses are not included. 1 price is overridden.
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
@@ -35,8 +35,8 @@
           forGrowth: 0
         actions:
           - "Now: Reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2029). Required today for 60 clusters"
-          - "By April 2027: Upgrade CAPX v1.10. CAPX v1.10 is incompatible with Cluster API v1.16, expected in April 2027"
-        redundancyGap: "Not N+1: if a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
+          - "By April 2027: Upgrade CAPX v1.10 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
+        redundancyGap: "Not N+1. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
         managedAfter:
           - site
         losses:
@@ -70,14 +70,14 @@
           forGrowth: 0
         actions:
           - "Now: Reserve 88 vCPU, 352 GiB RAM and 2,040 GiB of disk (covers growth to December 2029). Required today for 60 clusters"
-          - "By April 2027: Upgrade CAPX v1.10. CAPX v1.10 is incompatible with Cluster API v1.16, expected in April 2027"
+          - "By April 2027: Upgrade CAPX v1.10 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
         redundancyGap: ""
         managedAfter:
           - site
           - management-cluster
         losses:
           site: No impact
-          management-cluster: 30 clusters unmanaged, RTO 33 min; failover from backup
+          management-cluster: 30 clusters unmanaged, RTO 33 min; manual failover
           region: 60 clusters down; restore from backup
         lasts: at 1,001 clusters
         next: Capacity exceeded
@@ -85,12 +85,12 @@
     selected: 0
     fleet: 60 workload clusters with 1,200 machines
     warnings:
-      - "Not N+1: if a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
+      - "Not N+1. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
     openIssues:
       - Reserve surge capacity for 120 machines on the hosts that run your workload clusters. A controller upgrade on management cluster mc1 can trigger a rollout in all of its workload clusters at once.
       - CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.
       - 1 price differs from the price book.
-      - "Excluded costs: workload clusters; Prism Central VMs; backups of etcd and object storage; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage requests from queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; stored images, repositories and backups."
+      - "Excluded costs: workload clusters; Prism Central VMs; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
     assumptions:
       - name: Fleet
         assumptions:
@@ -120,7 +120,7 @@
           - label: Hardware lead time
             value: 3 months
             isDefault: true
-          - label: Additional lead time
+          - label: Additional hardware lead time
             value: 0 days
             isDefault: true
       - name: Regions and isolation
@@ -224,29 +224,29 @@
             value: onprem/server-usd:30000
             isDefault: false
     prices:
-      - "Price book: on-premises, with Headroom's default prices as of undated."
+      - "Price book: on-premises, with Headroom's default prices. Price dates: undated."
       - "Price overrides: Server with two 48-core CPUs: $30,000."
-    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,639. It is sized for 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. It has the fewest VMs. Option B's 3-year TCO is $13,640 higher, and it also tolerates the failure of a management cluster."
+    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,639. It is sized for 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. It has the fewest VMs. Option B's 3-year TCO is $13,640 higher. Unlike the selected option, it tolerates the failure of a management cluster."
   failure:
-    - The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
+    - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No impact
     - 60 clusters unmanaged, RTO 75 min; restore from backup
     - 60 clusters down; restore from backup
   layouts:
     - If the region fails, 60 workload clusters go down.
     - This is the lowest-cost viable layout, with a 3-year TCO of $13,639.
-  rollout: Creating 60 clusters takes 2 h. The bottleneck is machine provisioning, followed by control plane CPU (18 min) and API rate limiting in Cluster API v1.13 (15 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines.
+  rollout: Creating 60 clusters takes 2 h. The bottleneck is machine provisioning. The next constraints, each taken on its own, are control plane CPU (18 min) and the Cluster API v1.13 client rate limit (15 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines.
   steps:
     - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 4 workers. Total: 7 nodes, 44 vCPU and 176 GiB RAM."
     - Use SSD storage with 500 IOPS and a WAL fsync p99 below 10 ms.
     - Set the quota to 8 GiB. The expected database size is 184.05 MB. You do not need to configure auto-compaction, because the API server compacts etcd every 5 minutes.
     - Prism Central must support 1,200 VMs. See the Limits page.
-    - Set the core controller to 100 QPS, with a burst of twice that value. Set concurrency to 50 for clusters and 100 for machines, and the sync period to 10 min. Omit any flag that matches its default in Cluster API v1.13. Add resource requests and limits, because the upstream manifests do not define any.
+    - "The plan needs these core controller settings: 100 QPS, a concurrency of 50 for clusters and 100 for machines, and a 10 min sync period. The generated files set any flags that Cluster API v1.13 needs. If you raise QPS, keep burst at twice the QPS. Add resource requests and limits, because the upstream manifests define none."
     - CAPX fails to start if it is given an unknown flag. Its only concurrency flag is --max-concurrent-reconciles.
     - Create 10 at a time, with a 300 s pause between batches, until you have 60 clusters. This takes 6 batches.
-    - "Stop if any of these thresholds is exceeded: etcd database size of 6 GiB, reconcile p99 of 30 s, mutating request p99 of 1,000 ms, or queue depth of 50."
-    - Record the scale reached, the time taken and the resource that came closest to its limit. This plan expects 9.6% utilization of the tightest limit.
-    - Run clusterctl move on one namespace at a time. clusterctl is limited to 500 QPS.
+    - "Pause and investigate if any of these thresholds is exceeded: etcd database size of 6 GiB, reconcile p99 of 30 s, mutating request p99 of 1,000 ms, or queue depth of 50."
+    - Record the scale reached, the time taken and the resource that came closest to its limit. At full scale, the plan expects that resource to be at 9.6% of its limit.
+    - Run clusterctl move on one namespace at a time. Large namespaces take longer, because clusterctl is capped at 500 QPS.
     - Manage your 60 clusters with Flux or Argo CD.
     - Use PagerDuty, Opsgenie or a similar service. Page for critical alerts, but not for warnings.
     - Show object counts, etcd size vs. its 8 GiB quota, reconcile p99, queue depth and API latency.
@@ -259,11 +259,11 @@
     - NTP runs on every node.
     - The controllers are tuned for the scale tier, and the installed versions support every flag.
     - The quota is set to 8 GiB. The API server handles compaction.
-    - The FlowSchema appears in kubectl get flowschema, and requests match it.
+    - kubectl get flowschema lists cluster-api and cluster-api-leases, and controller requests match these FlowSchemas.
     - Confirm that metrics are collected, and send a test alert.
     - Test a restore, not just the backup.
-    - Below 30 s is healthy. Stop the test at 50 s, because the highest histogram bucket is 60 s.
-    - Below 50 is healthy. Stop the test at 100.
+    - Below 30 s is healthy. Stop the test if p99 reaches 50 s. The histogram cannot report values above 60 s.
+    - Below 50 is healthy. Stop the test if the depth reaches 100.
     - Below 80% of the CPU limit, if a limit is set.
     - Below 80% of the memory limit.
     - No containers are OOMKilled.
@@ -285,7 +285,7 @@
     - "ok: VMs per Prism Central, 12,500 machines, 1200"
     - "ok: Prism Central: Large, up to 2,000 VMs, 1200"
     - "look: Prism Central API calls, not specified, undefined"
-    - "look: Storage container IOPS, 5,000 IOPS, undefined"
+    - "look: Storage container IOPS (recommended minimum), 5,000 IOPS, undefined"
     - "look: AHV network IP addresses per management cluster, not specified, 3600"
   books:
     - '{"book":"onprem","month":{"low":378.87,"plan":378.87,"high":378.87},"upfront":{"low":0,"plan":0,"high":0},"threads":56,"perThread":6.7655,"payments":{"once":0,"upfront":0,"termMonths":60,"month":179.92},"unpriced":0}'
@@ -296,10 +296,10 @@
     - '{"book":"oci","month":{"low":779.99,"plan":779.99,"high":779.99},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":17.727,"payments":{"once":0,"upfront":0,"termMonths":12,"month":779.99},"unpriced":0}'
   commitments: []
   next: Next management cluster
-  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server for the request load, 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended) (soft limit), at 38% utilization."
+  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (before redundancy), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node, at 38% of the soft limit."
 700 clusters in two regions of AWS:
   plan:
-    - "The plan for 700 clusters and 14,000 machines has 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge, totaling 88 vCPU and 352 GiB RAM. Well within all limits. Closest limit: 31,500 custom resources; Kubernetes recommends at most 80,000."
+    - "The plan for 700 clusters and 14,000 machines has 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge, totaling 88 vCPU and 352 GiB RAM. Well within all limits. Closest limit: 31,500 custom resources vs. a recommended maximum of 80,000."
     - This plan costs $3,360/month on AWS. Licenses are not included. Instances run in us-east-1 and eu-west-1 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
@@ -350,19 +350,19 @@
           forGrowth: 0
         actions:
           - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Required today for 700 clusters"
-          - "Now: Review your provider quotas. A default provider quota is too low. Ask AWS for a quota of 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in the other regions. These amounts cover the forecast of 1,210 workload clusters in December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in every other region. These numbers cover the management plane and the 1,210 workload clusters forecast for December 2029"
           - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027 (capacity: 740 clusters)"
-          - "By April 2027: Upgrade CAPA v2.13. CAPA v2.13 is incompatible with Cluster API v1.16, expected in April 2027"
+          - "By April 2027: Upgrade CAPA v2.13 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027 (capacity: 772 clusters)"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029 (capacity: 1,026 clusters)"
-        redundancyGap: "Not N+1: if a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters."
+        redundancyGap: Not N+1. If a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters.
         managedAfter:
           - site
           - management-cluster
           - region
         losses:
           site: No impact
-          management-cluster: 350 clusters unmanaged, RTO 64 min; failover from backup requires more hardware
+          management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
           region: 350 clusters down; other clusters stay managed
         lasts: at 1,423 clusters
         next: Next management cluster
@@ -391,14 +391,14 @@
           forGrowth: 0
         actions:
           - "Now: Launch 7 × m6a.2xlarge and 3 × r6i.xlarge. Required today for 700 clusters"
-          - "Now: Review your provider quotas. A default provider quota is too low. Ask AWS for a quota of 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in the other regions. These amounts cover the forecast of 1,210 workload clusters in December 2029, plus the management plane"
-          - "By February 2027: Add 1 management cluster in eu-west-1. The usable limit on custom resources is reached in February 2027 (capacity: 711 clusters)"
-          - "By February 2027: Order 6 × m6a.xlarge and 1 × m6a.2xlarge to replace 3 × r6i.xlarge. The usable limit on custom resources is reached in February 2027 (capacity: 711 clusters)"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in every other region. These numbers cover the management plane and the 1,210 workload clusters forecast for December 2029"
+          - "By February 2027: Add 1 management cluster to serve eu-west-1. The fleet reaches 80% of the limit on custom resource count in February 2027 (capacity: 711 clusters)"
+          - "By February 2027: Order 6 × m6a.xlarge and 1 × m6a.2xlarge to replace 3 × r6i.xlarge. The fleet reaches 80% of the limit on custom resource count in February 2027 (capacity: 711 clusters)"
           - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027 (capacity: 741 clusters)"
-          - "By April 2027: Upgrade CAPA v2.13. CAPA v2.13 is incompatible with Cluster API v1.16, expected in April 2027"
+          - "By April 2027: Upgrade CAPA v2.13 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027 (capacity: 772 clusters)"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029 (capacity: 1,027 clusters)"
-        redundancyGap: "Not N+1: if a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
+        redundancyGap: "Not N+1. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
         managedAfter:
           - site
         losses:
@@ -432,18 +432,18 @@
           forGrowth: 0
         actions:
           - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Required today for 700 clusters"
-          - "Now: Review your provider quotas. A default provider quota is too low. Ask AWS for a quota of 89,660 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1, unless you have already done so. Do the same in the other regions. These amounts cover the forecast of 1,210 workload clusters in December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,660 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1, unless you have already done so. Do the same in every other region. These numbers cover the management plane and the 1,210 workload clusters forecast for December 2029"
           - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027 (capacity: 740 clusters)"
-          - "By April 2027: Upgrade CAPA v2.13. CAPA v2.13 is incompatible with Cluster API v1.16, expected in April 2027"
+          - "By April 2027: Upgrade CAPA v2.13 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027 (capacity: 772 clusters)"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029 (capacity: 1,026 clusters)"
-        redundancyGap: "Not N+1: if a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters."
+        redundancyGap: Not N+1. If a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters.
         managedAfter:
           - site
           - management-cluster
         losses:
           site: No impact
-          management-cluster: 350 clusters unmanaged, RTO 64 min; failover from backup requires more hardware
+          management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
           region: 350 clusters down; 350 clusters unmanaged, RTO 1.7 h; restore from backup
         lasts: at 1,382 clusters
         next: Next management cluster
@@ -451,16 +451,16 @@
     selected: 0
     fleet: 700 workload clusters with 14,000 machines in 2 regions
     warnings:
-      - "Not N+1: if a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters."
+      - Not N+1. If a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters.
     openIssues:
-      - Monitor Argo CD application controller memory as you add clusters. The BOM allows 45.1 GiB for Argo CD per management cluster, but users have reported up to 271 GiB. Usage depends on how much it caches per workload cluster, which is not modeled.
-      - Apply this plan's memory limits to Kyverno. The BOM allows 0.48 GiB for Kyverno per management cluster. With policies that match all objects, it uses up to 0.97 GiB, which exceeds the limit in its Helm chart.
+      - Monitor Argo CD application controller memory as you add clusters. The BOM budgets 45.1 GiB for Argo CD per management cluster, but users have reported up to 271 GiB. Usage depends on how much it caches per workload cluster, which is not modeled.
+      - Raise Kyverno's memory limits to the values in the generated configuration. The BOM budgets 0.48 GiB per management cluster for typical usage. Policies that match all objects can raise usage to 0.97 GiB, which exceeds the default limit in the Helm chart.
       - Argo CD needs about 32 min to sync all applications. To reduce this to 7.7 min, raise its API rate limit with ARGOCD_K8S_CLIENT_QPS=200 and ARGOCD_K8S_CLIENT_BURST=400.
-      - The AWS provider has not been benchmarked. The plan includes its objects, but their sizes and the provider's polling rate have not been measured. Controller CPU and memory are scaled from Metal3 by object count.
+      - The Cluster API provider for AWS has not been benchmarked. The plan counts the provider's custom resources, but their sizes and the controller's polling rate have not been measured. Controller CPU and memory are extrapolated from benchmarks of another provider (Metal3).
       - Regional prices have different dates (2024-08-09; 2026-07-20). This may explain part of the cost difference between regions.
       - 11% of the cost is based on estimated prices.
       - A managed control plane (EKS) would change the cost by −$761/month.
-      - "Excluded costs: workload clusters; backups of etcd and object storage; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage requests from queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; stored images, repositories and backups."
+      - "Excluded costs: workload clusters; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
     assumptions:
       - name: Fleet
         assumptions:
@@ -590,35 +590,35 @@
           - label: CPU architecture
             value: x86
             isDefault: true
-          - label: Managed control planes
+          - label: Run management clusters on managed Kubernetes
             value: No
             isDefault: true
           - label: Cloud discount
             value: 0%
             isDefault: true
     prices:
-      - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices as of 2024-07-01 to 2026-07-20, some undated."
+      - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
     recommendation: "Option A is selected: 2 management clusters in 2 regions, with a 3-year TCO of $155,800. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option B's 3-year TCO is $1,503 lower, but it does not tolerate the failure of a management cluster or a region. Option C's 3-year TCO is $7,647 lower, but it does not tolerate the failure of a region."
   failure:
-    - Recovering from the failure of a management cluster requires more hardware. The plan tolerates the failure of a zone or a region.
+    - If a management cluster fails, recovery requires more hardware. If a zone or a region fails, the remaining hardware can manage the surviving clusters.
     - No impact
-    - 350 clusters unmanaged, RTO 64 min; failover from backup requires more hardware
+    - 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
     - 350 clusters down; other clusters stay managed
     - 350 clusters down; other clusters stay managed
   layouts:
     - If us-east-1 fails, 350 workload clusters go down.
     - This layout has a 3-year TCO of $155,800. The Centralized layout would cost $148,153, and a region failure would affect 100% of the clusters instead of 50%.
-  rollout: "Creating 700 clusters takes 6.8 h. This estimate is based on the largest management cluster, which manages 350 of them. The bottleneck is machine provisioning, followed by control plane CPU (1.5 h) and API rate limiting in Cluster API v1.13 (88 min). To fit the 8-hour upgrade window, upgrade 350 clusters at a time, with 700 surge machines. This assumes that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
+  rollout: "Creating 700 clusters takes 6.8 h. This estimate is based on the largest management cluster, which manages 350 of them. The bottleneck is machine provisioning. The next constraints, each taken on its own, are control plane CPU (1.5 h) and the Cluster API v1.13 client rate limit (88 min). To fit the 8-hour upgrade window, upgrade 350 clusters at a time, with 700 surge machines. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
   steps:
-    - This plan has 2 management clusters in us-east-1 and eu-west-1. The largest manages 350 clusters and 7,000 machines.
+    - "This plan has 2 management clusters. The largest manages 350 clusters and 7,000 machines. Regions: us-east-1 and eu-west-1."
     - The largest management cluster requires 21,000 addresses, three per machine. Networks must not overlap.
     - "Use VPNs or leased lines. Do not stretch etcd across these links: the round-trip time between members should stay within 1 ms."
     - Options include Argo CD ApplicationSets, Rancher Fleet and custom tooling.
     - Create one ApplicationSet with an entry per management cluster.
     - Use Vault or External Secrets. Keep each region's credentials in that region.
-    - Deploy 2 management clusters. Size each for its own load instead of using the Large scale tier everywhere. The largest has 3 control plane nodes with at least 4 vCPU and 16 GiB each.
+    - Deploy 2 management clusters. Size each one for its own load. The largest has 3 control plane nodes with at least 4 vCPU and 16 GiB each.
     - Set the provider endpoint, storage classes, networks and image registries.
-    - Create 50 clusters per region in us-east-1 and eu-west-1, or all of a region's clusters if it has fewer. Check health after each batch.
+    - Create up to 50 clusters in each region (us-east-1 and eu-west-1). Check health after each batch.
     - Label every alert with its region, and route all alerts centrally.
     - Simulate a management cluster failure, a fleet controller failure and an isolated region. Workload clusters keep running, but are not reconciled. The Layouts page shows the impact of each failure.
   checks:
@@ -628,11 +628,11 @@
     - NTP runs on every node.
     - The controllers are tuned for the scale tier, and the installed versions support every flag.
     - The quota is set to 8 GiB. The API server handles compaction.
-    - The FlowSchema appears in kubectl get flowschema, and requests match it.
+    - kubectl get flowschema lists cluster-api and cluster-api-leases, and controller requests match these FlowSchemas.
     - Confirm that metrics are collected, and send a test alert.
     - Test a restore, not just the backup.
-    - Below 30 s is healthy. Stop the test at 50 s, because the highest histogram bucket is 60 s.
-    - Below 50 is healthy. Stop the test at 100.
+    - Below 30 s is healthy. Stop the test if p99 reaches 50 s. The histogram cannot report values above 60 s.
+    - Below 50 is healthy. Stop the test if the depth reaches 100.
     - Below 80% of the CPU limit, if a limit is set.
     - Below 80% of the memory limit.
     - No containers are OOMKilled.
@@ -641,7 +641,7 @@
     - No more than 3 leader changes in 10 minutes.
     - The output of etcdctl alarm list is empty.
     - The plan is for 700 clusters and 14,000 machines.
-    - "Expected bottleneck: Custom resources."
+    - "Expected bottleneck: Custom resource count."
     - Export them before the 15-day retention period ends.
     - Update this plan with the measured counts.
     - The Limits page shows the next bottleneck.
@@ -662,10 +662,10 @@
     - '{"commitment":"1yr","month":{"low":2202.2,"plan":2237.9,"high":3263.2},"year":{"low":26427,"plan":26855,"high":39159},"upfront":{"low":21740,"plan":21740,"high":28426},"eachMonth":{"low":390.57,"plan":426.25,"high":894.44},"saving":1122.5,"savingShare":0.33403}'
     - '{"commitment":"3yr","month":{"low":1549.1,"plan":1584.8,"high":2409.4},"year":{"low":18589,"plan":19017,"high":28913},"upfront":{"low":41706,"plan":41706,"high":54538},"eachMonth":{"low":390.57,"plan":426.25,"high":894.44},"saving":1775.7,"savingShare":0.5284}'
   next: Next management cluster
-  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server for the request load, 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended) (soft limit), at 38% utilization."
+  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (before redundancy), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node, at 38% of the soft limit."
 150 hosted control planes:
   plan:
-    - "150 clusters and 900 machines need one management cluster: 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5, totaling 1,188 vCPU and 4,752 GiB RAM. Well within all limits. Closest limit: 1,200 Azure resource objects; Kubernetes recommends at most 10,000."
+    - "150 clusters and 900 machines need one management cluster: 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5, totaling 1,188 vCPU and 4,752 GiB RAM. Well within all limits. Closest limit: 1,200 Azure resource objects vs. a recommended maximum of 10,000."
     - This plan costs $46,199/month on Azure. Licenses are not included. Instances run in eastus2 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
@@ -713,12 +713,12 @@
           forGrowth: 0
         actions:
           - "Now: Launch 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5. Required today for 150 clusters"
-          - "Now: Review your provider quotas. A default provider quota is too low. Ask Azure for a quota of 14,436 vCPU and 520 public IP addresses. Spread the load across more than one subscription (2 are needed, with up to 200 route tables each), unless you have already done so. Check that your subscription allows 14,436 vCPU in the VM family. These amounts cover the forecast of 259 workload clusters in December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,436 vCPU and 520 public IP addresses. Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,436 vCPU for your VM family. These numbers cover the management plane and the 259 workload clusters forecast for December 2029"
           - "By January 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2027 (capacity: 151 clusters)"
           - "By February 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027 (capacity: 153 clusters)"
           - "By March 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2027 (capacity: 155 clusters)"
           - "By April 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027 (capacity: 157 clusters)"
-          - "By April 2027: Upgrade CAPZ v1.26. CAPZ v1.26 is incompatible with Cluster API v1.16, expected in April 2027"
+          - "By April 2027: Upgrade CAPZ v1.26 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
           - "By May 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2027 (capacity: 160 clusters)"
           - "By June 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2027 (capacity: 162 clusters)"
           - "By July 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027 (capacity: 164 clusters)"
@@ -750,7 +750,7 @@
           - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029 (capacity: 249 clusters)"
           - "By November 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2029 (capacity: 251 clusters)"
           - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029 (capacity: 256 clusters)"
-        redundancyGap: "Not N+1: if a management cluster fails, 150 hosted control planes go down with it and must be restored from backups."
+        redundancyGap: Not N+1. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
         managedAfter:
           - site
         losses:
@@ -784,11 +784,11 @@
           forGrowth: 0
         actions:
           - "Now: Launch 74 × Standard_D16s_v5, 6 × Standard_D8s_v5 and 6 × Standard_D4s_v5. Required today for 150 clusters"
-          - "Now: Review your provider quotas. A default provider quota is too low. Ask Azure for a quota of 14,488 vCPU and 522 public IP addresses. Spread the load across more than one subscription (2 are needed, with up to 200 route tables each), unless you have already done so. Check that your subscription allows 14,488 vCPU in the VM family. These amounts cover the forecast of 259 workload clusters in December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,488 vCPU and 522 public IP addresses. Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,488 vCPU for your VM family. These numbers cover the management plane and the 259 workload clusters forecast for December 2029"
           - "By February 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027 (capacity: 152 clusters)"
           - "By March 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2027 (capacity: 156 clusters)"
           - "By April 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027 (capacity: 157 clusters)"
-          - "By April 2027: Upgrade CAPZ v1.26. CAPZ v1.26 is incompatible with Cluster API v1.16, expected in April 2027"
+          - "By April 2027: Upgrade CAPZ v1.26 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
           - "By June 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2027 (capacity: 162 clusters)"
           - "By July 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027 (capacity: 166 clusters)"
           - "By August 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2027 (capacity: 167 clusters)"
@@ -818,7 +818,7 @@
           - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029 (capacity: 250 clusters)"
           - "By November 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2029 (capacity: 251 clusters)"
           - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029 (capacity: 256 clusters)"
-        redundancyGap: "Not N+1: if a management cluster fails, 75 hosted control planes go down with it and must be restored from backups."
+        redundancyGap: Not N+1. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
         managedAfter:
           - site
         losses:
@@ -831,21 +831,21 @@
     selected: 0
     fleet: 150 workload clusters with 900 machines
     warnings:
-      - "Not N+1: if a management cluster fails, 150 hosted control planes go down with it and must be restored from backups."
+      - Not N+1. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
     openIssues:
       - Hosted control planes require 72 dedicated nodes. The node count is driven by cores. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
       - Upgrading all hosted control planes at once starts 2,925 surge pods. The planned nodes can absorb this surge for all 150 control planes on a management cluster.
-      - Monitor Argo CD application controller memory as you add clusters. The BOM allows 21.1 GiB for Argo CD per management cluster, but users have reported up to 127 GiB. Usage depends on how much it caches per workload cluster, which is not modeled.
-      - Run a current cert-manager version with this plan's memory limits. The BOM allows 0.4 GiB for cert-manager per management cluster. Versions that cache entire Secrets use up to 1.42 GiB.
-      - Apply this plan's memory limits to Kyverno. The BOM allows 0.45 GiB for Kyverno per management cluster. With policies that match all objects, it uses up to 0.85 GiB, which exceeds the limit in its Helm chart.
+      - Monitor Argo CD application controller memory as you add clusters. The BOM budgets 21.1 GiB for Argo CD per management cluster, but users have reported up to 127 GiB. Usage depends on how much it caches per workload cluster, which is not modeled.
+      - Run a current cert-manager version with this plan's memory limits. The BOM budgets 0.4 GiB for cert-manager per management cluster. Versions that cache entire Secrets use up to 1.42 GiB.
+      - Raise Kyverno's memory limits to the values in the generated configuration. The BOM budgets 0.45 GiB per management cluster for typical usage. Policies that match all objects can raise usage to 0.85 GiB, which exceeds the default limit in the Helm chart.
       - Argo CD needs about 14 min to sync all applications. To reduce this to 3.3 min, raise its API rate limit with ARGOCD_K8S_CLIENT_QPS=200 and ARGOCD_K8S_CLIENT_BURST=400.
-      - The Azure provider has not been benchmarked. The plan includes its objects, but their sizes and the provider's polling rate have not been measured. Controller CPU and memory are scaled from Metal3 by object count.
+      - The Cluster API provider for Azure has not been benchmarked. The plan counts the provider's custom resources, but their sizes and the controller's polling rate have not been measured. Controller CPU and memory are extrapolated from benchmarks of another provider (Metal3).
       - The HyperShift operator reconciles 10 clusters at a time. Its reconciliation time is not included in the provisioning estimate.
       - Choose a price region for region-1. Until you do, the plan uses prices from eastus2 (Virginia).
       - Measure p99 fsync latency before you rely on these disks. The provider does not publish write latency for the disks selected for mc1-control-plane and mc1-platform.
       - 8.3% of the cost is based on estimated prices.
       - A managed control plane (AKS) would change the cost by −$417/month.
-      - "Excluded costs: workload clusters; backups of etcd and object storage; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage requests from queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; stored images, repositories and backups."
+      - "Excluded costs: workload clusters; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
     assumptions:
       - name: Fleet
         assumptions:
@@ -972,24 +972,24 @@
           - label: CPU architecture
             value: x86
             isDefault: true
-          - label: Managed control planes
+          - label: Run management clusters on managed Kubernetes
             value: No
             isDefault: true
           - label: Cloud discount
             value: 0%
             isDefault: true
     prices:
-      - "Price book: Azure (eastus2), on demand, with Headroom's default prices as of 2023-08 to 2026-06-18, some undated."
+      - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
     recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,164,816. It is sized for 150 workload clusters with 900 machines. It has the lowest 3-year TCO. It has the fewest VMs. Option B's 3-year TCO is $83,780 higher."
   failure:
-    - The management plane does not survive the failure of a management cluster or a region. The plan tolerates the failure of a zone.
+    - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No impact
     - 150 clusters down; restore from backup
     - 150 clusters down; restore from backup
   layouts:
     - If the region fails, 150 workload clusters go down.
     - This is the lowest-cost viable layout, with a 3-year TCO of $2,164,816.
-  rollout: "Creating 150 clusters takes 3 h. The bottleneck is machine provisioning, followed by control plane CPU (18 min) and controller throughput as benchmarked by Metal3 (14 min). To fit the 8-hour upgrade window, upgrade 22 clusters at a time, with 22 surge machines. This assumes that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
+  rollout: "Creating 150 clusters takes 3 h. The bottleneck is machine provisioning. The next constraints, each taken on its own, are control plane CPU (18 min) and estimated controller throughput (14 min). To fit the 8-hour upgrade window, upgrade 22 clusters at a time, with 22 surge machines. Time estimates assume that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
   steps:
     - This plan has 1 management cluster and 1 shard per management cluster. Each shard requires its own set of controllers in a separate namespace. CAPX cannot be sharded.
     - Use one namespace per shard, because --namespace accepts only one value. Owner, tier and region labels are useful for operators and policies, but do not divide work among controllers.
@@ -1011,11 +1011,11 @@
     - NTP runs on every node.
     - The controllers are tuned for the scale tier, and the installed versions support every flag.
     - The quota is set to 8 GiB. The API server handles compaction.
-    - The FlowSchema appears in kubectl get flowschema, and requests match it.
+    - kubectl get flowschema lists cluster-api and cluster-api-leases, and controller requests match these FlowSchemas.
     - Confirm that metrics are collected, and send a test alert.
     - Test a restore, not just the backup.
-    - Below 30 s is healthy. Stop the test at 50 s, because the highest histogram bucket is 60 s.
-    - Below 50 is healthy. Stop the test at 100.
+    - Below 30 s is healthy. Stop the test if p99 reaches 50 s. The histogram cannot report values above 60 s.
+    - Below 50 is healthy. Stop the test if the depth reaches 100.
     - Below 80% of the CPU limit, if a limit is set.
     - Below 80% of the memory limit.
     - No containers are OOMKilled.
@@ -1041,5 +1041,5 @@
     - '{"commitment":"1yr","month":{"low":28035,"plan":30249,"high":58368},"year":{"low":336420,"plan":362990,"high":700420},"upfront":{"low":283240,"plan":308140,"high":624330},"eachMonth":{"low":4431.4,"plan":4571.1,"high":6340.4},"saving":15949,"savingShare":0.34523}'
     - '{"commitment":"3yr","month":{"low":19545,"plan":21013,"high":39656},"year":{"low":234540,"plan":252160,"high":475870},"upfront":{"low":544090,"plan":591920,"high":1199400},"eachMonth":{"low":4431.4,"plan":4571.1,"high":6340.4},"saving":25185,"savingShare":0.54515}'
   next: Next management cluster
-  workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server for the request load, 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended) (soft limit), at 38% utilization."
-measured: 287 of 290 measurements fall within the model's predicted range. Another 103 were used to calibrate parameters, and 27 are for reference only. 45 validation checks have no predicted range.
+  workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (before redundancy), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node, at 38% of the soft limit."
+measured: 287 of 290 measurements fall within the model's predicted range. This count excludes 45 with no predicted range, 103 used to calibrate the model and 27 shown only for reference.

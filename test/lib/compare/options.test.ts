@@ -2,6 +2,7 @@ import {describe, expect, test} from "vitest";
 import {arrangeOptions, type Candidates, nameOptions} from "../../../src/lib/compare/options.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {catalog} from "../../library.js";
 import {regionsNamed} from "../layout/fleets.js";
 
@@ -23,6 +24,12 @@ describe("arrangeOptions", () => {
   test("does not treat a name or a display currency as a what-if", () => {
     const current = {...baseline, name: "Q3", currency: {EUR: 0.92}};
     expect(arrange({baseline, alternatives: [], current}).clusters).toEqual([350]);
+  });
+
+  test("leaves out the opening example, unless a scenario was saved for comparison", () => {
+    const candidates = {baseline: openingScenario, current: {clusters: 350}};
+    expect(arrange({...candidates, alternatives: []}).clusters).toEqual([350]);
+    expect(arrange({...candidates, alternatives: [saved(600)]}).clusters).toEqual([1_800, 600, 350]);
   });
 
   test("makes the baseline A and the what-if B", () => {
