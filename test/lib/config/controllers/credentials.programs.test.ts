@@ -94,7 +94,7 @@ test("everyFile(every provider): what is for Git names no secret, and what does 
       ]);
       expect([path, text.replace(/\n# /g, " ")]).toEqual([
         path,
-        expect.stringMatching(/(?:never|do not) commit|commit only the unfilled/i)
+        expect.stringMatching(/(?:never|do not) commit|commit the template, not/i)
       ]);
     }
     // Argo CD takes what the kustomizations below regions/ name
