@@ -81,7 +81,7 @@ test("machines follow the clusters until they are unlinked", async () => {
   await pressEach(page, ["ArrowRight", "ArrowRight"]);
   await inAddress(page).toEqual({clusters: "104", machines: "520"});
 
-  await button(page, "Linked: 5 per cluster").click();
+  await button(page, "Locked at 5 per cluster").click();
   await enter(page, "Workload clusters", "260");
   await inAddress(page).toEqual({clusters: "260", machines: "520"});
   await enter(page, "Workload clusters", "600");

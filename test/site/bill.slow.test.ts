@@ -56,11 +56,11 @@ test("the requirements before rounding are in the detailed BOM", async () => {
   const shown = await tableRows(page.locator("#requirements table"));
 
   for (const [heading, column] of [
-    ["Cluster nodes", "nodes"],
+    ["Total Kubernetes nodes", "nodes"],
     ["vCPU per node", "vcpu_per_unit"],
     ["RAM per node (GiB)", "memory_gib_per_unit"],
-    ["vCPU before rounding", "vcpu_total"],
-    ["RAM before rounding (GiB)", "memory_gib_total"]
+    ["Required vCPU", "vcpu_total"],
+    ["Required RAM (GiB)", "memory_gib_total"]
   ] as const)
     expect(shown.map((row) => toNumber(row[heading]))).toEqual(rows.map((row) => Number(row[column])));
 });

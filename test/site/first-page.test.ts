@@ -54,7 +54,7 @@ test("the tiers add up to the key figures, and the selected layout has the same 
   await expect.poll(() => textOf(page, "dialog.explain")).toMatch(/data\/.*\.csv/);
 });
 
-test("tier switches and Size by redraw the architecture and keep the keyboard focus", async () => {
+test("tier switches and the sizing method redraw the architecture and keep the keyboard focus", async () => {
   const {page, problems} = await visit("");
   const thanos = page.getByRole("switch", {name: "Thanos"});
   const before = amount(await keyFigure(page, "Monthly"));
@@ -68,10 +68,12 @@ test("tier switches and Size by redraw the architecture and keep the keyboard fo
   await page.keyboard.press("Space");
   await expect.poll(() => thanos.isChecked()).toBe(true);
 
-  await page.getByRole("group", {name: "Size by"}).getByRole("button", {name: "Guide"}).press("Enter");
-  await expect.poll(() => headlineOf(page)).toMatch(/^The guide sizes 1,800 clusters with 3 management clusters/);
+  await page.getByRole("group", {name: "Sizing method"}).getByRole("button", {name: "NKP guide"}).press("Enter");
+  await expect
+    .poll(() => headlineOf(page))
+    .toMatch(/^The NKP scaling guide recommends 3 management clusters in 3 regions for 1,800 clusters/);
   await untilCurrent(page);
-  expect(await focusedName(page)).toBe("Guide");
+  expect(await focusedName(page)).toBe("NKP guide");
   expect(await thanos.isDisabled()).toBe(true);
   await page.getByRole("button", {name: "Show the calculated design"}).press("Enter");
   await expect.poll(() => focusedName(page)).toBe("Show the guide's design");

@@ -9,7 +9,9 @@ test("Limits names the closest limit, explains its two values and says when to e
   await untilStill(page);
 
   // 7,500 of 12,500 VMs. The usable 10,000 are 400 clusters, and 300 × 1.2^(19/12) is 400.4.
-  expect(await headlineOf(page)).toMatch(/^Closest limit: VMs per Prism Central, 60% .*20% headroom.* is 10,000/);
+  expect(await headlineOf(page)).toMatch(
+    /^Closest limit: VMs per Prism Central \(60% used\) .*20% headroom.* is 10,000/
+  );
   expect(await page.locator("#prism-vms").textContent()).toMatch(/60%.*7,50010,00012,500.*400 clustersSep 2041/);
   expect(await page.getByRole("row", {name: /Add 1 management cluster/}).textContent()).toContain("Sep 2041");
 

@@ -117,7 +117,7 @@ test("headroom serve opens the workbook, nothing beside it, and says when the po
         .first()
         .inputValue()
     ).toBe("140");
-    expect([await headlineOf(page), problems]).toEqual([expect.stringContaining("140 clusters take"), []]);
+    expect([await headlineOf(page), problems]).toEqual([expect.stringContaining("140 clusters need"), []]);
     await page.context().close();
     for (const path of ["/..%2fpackage.json", "/%2e%2e/%2e%2e/package.json", "/%", "/none"])
       expect([path, (await fetch(address.origin + path)).status]).toEqual([path, 404]);
@@ -125,7 +125,7 @@ test("headroom serve opens the workbook, nothing beside it, and says when the po
     const second = spawnSync(command, ["serve", "--port", address.port], {encoding: "utf8"});
     expect([second.status, second.stderr]).toEqual([
       2,
-      `headroom: --port ${address.port} is used by another program: choose another, such as --port ${Number(address.port) + 1}\n`
+      `headroom: --port ${address.port} is already in use. Choose another port, such as --port ${Number(address.port) + 1}.\n`
     ]);
   } finally {
     server.kill();
@@ -202,7 +202,7 @@ test("the action and the template write one comment of what changes, and fail on
   for (let push = 0; push < 2; push++)
     expect(await runStep({...review, env: {...common, ...review.env}}, repository)).toEqual({
       status: 3,
-      said: expect.stringMatching(/^headroom: over: cost/)
+      said: expect.stringMatching(/^headroom: check failed: cost/)
     });
   expect(asked.filter((line) => !line.startsWith("GET"))).toEqual([
     "POST /repos/a/b/issues/7/comments",
@@ -210,7 +210,7 @@ test("the action and the template write one comment of what changes, and fail on
   ]);
   expect(comments).toHaveLength(2);
   expect(comments[1]?.body).toMatch(
-    /900 clusters.*\| Cost spread over the years, USD\/month \| [\d,.]+ \| [\d,.]+ \(\+.*used \|.*\*\*Fails\.\*\*/s
+    /900 clusters.*\| Amortized monthly \| \$[\d,]+ \| \$[\d,]+ \(\+\$.*\| Utilization: .*% \|.*\*\*Check failed:\*\*/s
   );
 
   const merge = {GITLAB_CI: "true", CI_API_V4_URL: address, CI_PROJECT_ID: "5", CI_MERGE_REQUEST_IID: "9"};

@@ -36,7 +36,7 @@ test("a running cluster is judged from its file, and every other page then plans
   expect(new URL(page.url()).searchParams.get("measured")).toContain("etcdDbMB");
   const healthy = lines.map((line) => line.replace("2147483648", "8589934592").replace("1.5e+09", "3e+08"));
   await drop("headroom-cluster.txt", written(healthy));
-  await expect.poll(() => page.locator(".steps").textContent()).not.toContain("The etcd database is at");
+  await expect.poll(() => page.locator(".steps").textContent()).not.toContain("The database is at");
   await drop("fio.json", fioFile(fioJob({iops: 90, sync: {50: 4, 99: 31}}), concurrentJob));
   await expect.poll(() => page.locator("td", {hasText: "31 ms"}).count()).toBe(1);
   await drop("notes.txt", "nothing of use");
@@ -62,7 +62,7 @@ test("Health check, Limits and the Overview report the same capacities", async (
   await page.locator("#room tbody b").first().waitFor();
   const mine = (await page.locator("#room tbody b").allTextContents()).slice(0, 4);
   const address = await page.evaluate(() => location.href);
-  expect(mine).toContain(`${/Capacity: (\d+)/.exec(await headlineOf(page))?.[1]} clusters`);
+  expect(mine).toContain(`${/They can support (\d+)/.exec(await headlineOf(page))?.[1]} clusters`);
   for (const path of ["", "pages/limits"]) {
     await open(page, address.replace("pages/verification", path));
     for (const capacity of mine)
@@ -86,7 +86,7 @@ test("the files of several months give a pace, and steps with the dates of the f
   await drop(lookOn(monthsAgo(0), 140, large)); // the same name, a month later
   await expect.poll(() => headlineOf(page)).toMatch(/^At the growth rate of the last 2 months, etcd reaches its quota/);
   expect(new URL(page.url()).searchParams.get("clustersNumber")).toBe("10");
-  await expect.poll(() => page.locator("#changes").textContent()).toMatch(/rose by 10 to 140.*from 650 to 1,100 MB/);
+  await expect.poll(() => page.locator("#changes").textContent()).toMatch(/is now 140 \(up 10\).*from 650 to 1,100 MB/);
   expect(await page.locator("#differences").textContent()).toContain("has 140 workload clusters; the plan has 60");
   const mine = (await page.locator(".steps li > b").allTextContents()).map((step) => step.toLowerCase());
   const address = page.url();
@@ -117,7 +117,7 @@ test("a folder that is dropped is read as its files, and a foreign one among the
   const drag = {x: 600, y: 300, data: {items: [], files: [folder], dragOperationsMask: 1}};
   for (const type of ["dragEnter", "dragOver", "drop"] as const)
     await browser.send("Input.dispatchDragEvent", {type, ...drag});
-  await expect.poll(() => page.locator("#changes").textContent()).toContain("rose by 10 to 130");
+  await expect.poll(() => page.locator("#changes").textContent()).toContain("is now 130 (up 10)");
   expect(await page.locator(".drop [role=status]").textContent()).toContain("README.md was skipped");
   expect(problems).toEqual([]);
 });

@@ -52,9 +52,9 @@ test("a quota that is entered on the Limits page stays in the address", async ()
   const {page, problems} = await visit("pages/limits?clusters=3&machines=18&provider=azure&priceBook=onprem&v=6");
   const name = "Your quota: vCPU per subscription per region";
   const row = page.getByRole("row").filter({has: page.getByRole("textbox", {name, exact: true})});
-  await expect.poll(() => row.textContent()).toContain("quota of 108 vCPU"); // 36 for each cluster
+  await expect.poll(() => row.textContent()).toContain("an increase to 108 vCPU"); // 36 for each cluster
   await enter(page, name, "350");
-  await expect.poll(() => row.textContent()).toContain("until you reach 10 clusters");
+  await expect.poll(() => row.textContent()).toContain("until 10 clusters share this quota");
   await inAddress(page).toMatchObject({quota: "azure/vcpu:350"});
   await enter(page, name, "");
   await expect.poll(() => row.textContent()).toContain("Ask Azure");
