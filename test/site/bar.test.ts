@@ -74,7 +74,7 @@ test("the baseline travels in the link, and can be restored and replaced", async
   expect(problems).toEqual([]);
 });
 
-test("machines follow the clusters until they are unlinked", async () => {
+test("machines follow the clusters until the ratio is unlocked", async () => {
   const {page} = await visit("?clusters=100&machines=500");
   expect((await clusterSlider(page).boundingBox())?.width).toBeGreaterThanOrEqual(280);
   await clusterSlider(page).focus();

@@ -39,7 +39,7 @@ test("an EKS plan is in euros throughout, and its years add up", async () => {
   // The price book is a form, which stays in USD.
   const text = await page.locator("#observablehq-main > :not(#prices)").allTextContents();
   expect(text.join(" ").match(/.{0,40}\$\d.{0,20}/g)).toBeNull();
-  expect(await page.locator("#prices caption").textContent()).toContain("in USD");
+  expect(await page.locator("#prices caption").textContent()).toContain("(USD)");
   // 90 clusters × $0.10 × 730 hours × 0.92
   expect(await headlineOf(page)).toContain("managed control plane fees (€6,044/month");
   expect(amountIn((await page.locator("#lines tfoot").textContent()) ?? "")).toBe(amortized);
