@@ -44,7 +44,7 @@ test("the README's sample BOM is what its command prints", async () => {
 });
 
 test("README names the vCPU that the plan and the guide have", () => {
-  const pattern = /For (\d+) clusters with ([\d,]+) machines, Headroom calculates (\d+) vCPU, .* recommends (\d+)/;
+  const pattern = /For (\d+) clusters with ([\d,]+) machines, Headroom sizes .*? at (\d+) vCPU\. .* recommends (\d+)/;
   const said = readFileSync("README.md", "utf8").match(pattern) ?? [];
   const [clusters = 0, machines = 0, vcpu, guide] = said.slice(1).map((digits) => Number(digits.replace(",", "")));
   const {bases} = plan({clusters, machines}, catalog);

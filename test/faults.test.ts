@@ -110,7 +110,7 @@ test("a cap of one's own is a limit once it is set, and not before", () => {
     needs: 2
   });
   expect(headline(plan({clusters: 140, policyCap: 100, layout: "single"}, catalog), catalog)).toContain(
-    "140 clusters per management cluster; the policy limit is 100"
+    "140 clusters per management cluster vs. a maximum of 100"
   );
 });
 

@@ -144,7 +144,7 @@ test.each<[string, ScenarioInput, string, RegExp]>([
     "Kubermatic issue 15666",
     {...gitops, clusters: 300},
     "part-memory",
-    /Kyverno .* exceeds the limit in its Helm chart/
+    /Kyverno's memory .* exceeds the default limit in the Helm chart/
   ],
   [
     "Snapp's operator",
@@ -168,7 +168,7 @@ test.each<[string, ScenarioInput, string, RegExp]>([
     "Thanos issue 6118",
     {clusters: 15, centraliseMetrics: true},
     "series-not-measured",
-    /excludes .* receiver replicas/
+    /excludes .* Thanos Receive replicas/
   ],
   [
     "Kyma's 6,000 objects",

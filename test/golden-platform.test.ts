@@ -220,7 +220,7 @@ test("a plan says where its platform is larger than anybody measured or publishe
     );
   expect(codes({clusters: 60})).toEqual([]);
   expect(codes({clusters: 400})[0]).toMatch(
-    /^Scaling for NKP Pro or Ultimate is an estimate\. The vendor does not publish how/
+    /^Resource usage for NKP Pro or Ultimate is estimated\. The vendor publishes no scaling data/
   );
   expect(codes({clusters: 600, machines: 600, platform: "rancher"})[0]).toMatch(
     /up to 500 clusters and 5,000 machines\. The largest management cluster has 600 clusters and 600 machines/

@@ -19,7 +19,7 @@ test("a provider is found by the words that people type, and a refusal names the
   const typed = {oci: "oci", Oracle: "oci", "Oracle Cloud": "oci", hcloud: "hetzner", PVE: "proxmox", other: "other"};
   for (const [word, value] of Object.entries(typed)) expect(parseField(fields.provider, word)).toEqual({value});
   expect(parseField(fields.provider, "kubevirt")).toEqual({
-    problem: expect.stringMatching(/hetzner, oci, in-memory, or other if yours is not listed, got "kubevirt"$/)
+    problem: expect.stringMatching(/hetzner, oci, in-memory \(or "other" if yours is not listed\), got "kubevirt"$/)
   });
 });
 
@@ -56,7 +56,7 @@ test("cluster-api-provider-hetzner#1331: a fleet that would never leave the 3,60
   ]);
   expect(callsOf(3)?.endsAt).toBeLessThanOrEqual(3_600 / 12 / 20); // each node is looked up every 5 minutes
   expect(fleetOf(30).notices.find(({code}) => code === "quotas")?.message).toMatch(
-    /3 are needed, with up to 3,600 API calls per hour/
+    /across 3 \w+s \(the limit is 3,600 API calls per hour/
   );
 });
 

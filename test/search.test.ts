@@ -98,7 +98,7 @@ test("glossary terms lead to the right place", () => {
       "calculated sizing": /^setting basis$/,
       guide: /^measurements#guides$/,
       "guide vs calculated": /^measurements#guides$/,
-      "scale tier": /^measurements#guides$/,
+      "scale tier": /^scale#tiers$|^measurements#guides$/,
       "required today": /^index#bill$|^memo#order$/,
       "reserve now": /^limits#purchases$/,
       capacity: /^index(#room)?$|^limits$/,

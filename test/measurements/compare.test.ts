@@ -189,7 +189,7 @@ test("tallySentence(rows) counts checks within their range, and neither fitted n
     {checks: "shown", within: null}
   ] as const;
   expect(tallySentence(rows, catalog)).toBe(
-    "1 of 2 measurements fall within the model's predicted range. Another 1 were used to calibrate parameters, and 1 are for reference only. 1 validation check has no predicted range."
+    "1 of 2 measurements fall within the model's predicted range. This count excludes 1 with no predicted range, 1 used to calibrate the model and 1 shown only for reference."
   );
 });
 

@@ -22,7 +22,7 @@ test("headroom grow fails on a limit that gets over within the horizon, or on a 
   const one = `${fleet} --management-clusters 1`;
   expect((await commandLine(`${one} --horizon 32 --fail-on advice`)).over).toBe("");
   expect((await commandLine(`${one} --horizon 33 --fail-on advice`)).over).toMatch(
-    /^check failed: prism-vms from 2029-09-01: 12,600 VMs per Prism Central; the unofficial limit is 12,500/
+    /^check failed: prism-vms from 2029-09-01: 12,600 VMs per Prism Central vs. an unofficial limit of 12,500/
   );
   expect((await commandLine(`${fleet} --horizon 21 --fail-on hard`)).over).toBe("");
   const sharded = await commandLine(`${fleet} --horizon 2 --layout sharded --fail-on hard`);

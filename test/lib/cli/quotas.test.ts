@@ -13,12 +13,12 @@ const three = {provider: "azure", priceBook: "onprem", clusters: 3, machines: 18
 test.each<[ScenarioInput, over: string, said: RegExp]>([
   [
     three,
-    "check failed: azure/vcpu (Ask Azure for a quota of 108 vCPU)",
+    "check failed: azure/vcpu (Ask Azure for an increase to 108 vCPU)",
     /quotas\. Not checked: azure\/family-vcpu \(requires 108 vCPU/
   ],
   [
     {...three, quota: {"azure/vcpu": 107}},
-    "check failed: azure/vcpu (Ask Azure for a quota of 108 vCPU (currently 107))",
+    "check failed: azure/vcpu (Ask Azure for an increase to 108 vCPU (currently 107))",
     /Not checked/
   ],
   [{...three, quota: {"azure/vcpu": 108, "azure/family-vcpu": 108}}, "", /^Checked \d+ quotas\.$/],

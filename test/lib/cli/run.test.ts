@@ -68,7 +68,9 @@ test("headroom plan of a saved plan with other clusters has the machines that fo
 test("headroom plan prices the plan by the book of the scenario, or by one's own", async () => {
   const onAws = JSON.parse(await outputOf("plan --clusters 60 --price-book aws --commitment 3yr"));
   expect(onAws.cost).toMatchObject({currency: "USD", priceBook: "aws", commitment: "3yr", ownBook: ""});
-  expect(await outputOf("plan --clusters 60 --format table")).toMatch(/^The 3-year TCO is \$[\d,]+ on-premises/m);
+  expect(await outputOf("plan --clusters 60 --format table")).toMatch(
+    /^3-year TCO +\$[\d,]+ [\s\S]*?existing\s+hosts/m
+  );
   const book = formatPriceBook(await priceBook("onprem"));
   const dearer = book.replace(/^(onprem\/server-usd,.*?,)30000,35000,52500,/m, "$130000,50000,52500,");
   expect(dearer).not.toBe(book);
@@ -85,7 +87,7 @@ test("headroom plan prices the plan by the book of the scenario, or by one's own
 
 test("headroom refuses a price that no book has, and leaves one of a file to a notice", async () => {
   await expect(outputOf("plan --prices onprem/server-uds:1")).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: --prices must use price IDs from the onprem price book (listed on the Cost page), got "onprem/server-uds"]`
+    `[Error: --prices must use price IDs from the onprem price book, got "onprem/server-uds". To find an ID, download the price book from the Cost page and see its id column]`
   );
   await expect(outputOf("plan --prices onprem/server-usd:1 --price-book aws")).rejects.toThrow(
     /from the aws price book/

@@ -50,7 +50,7 @@ describe("plan --format table", () => {
 
   test("shows the BOM, cost, closest limits and warnings after the answer", async () => {
     const text = await outputOf("plan --format table --clusters 300 --provider aws --horizon 1");
-    expect(titles(text)).toEqual(["Bill of materials", "Cost", "Closest limits", "Warnings"]);
+    expect(titles(text)).toEqual(["Bill of materials", "Cost", "Limits you will reach first", "Warnings"]);
     expect(text.trimEnd().split("\n").at(-1)).toContain("--details");
   });
 

@@ -102,7 +102,7 @@ test("headroom verify --cluster holds etcd against the smallest quota of its mem
   files["cluster.txt"] = written(members).replace("1.5e+09", "1.8e+09");
   const {output, over} = await headroom("verify --cluster cluster.txt");
   expect(over).toBe("targets missed: the etcd database is 1,800 MB; the limit is 1,611 MB (75% of your 2 GiB quota)");
-  expect(output).toMatch(/^Address the etcd quota first: the database is at 84% of it/);
+  expect(output).toMatch(/^Address the etcd quota first: the database is 84% full/);
   expect(output).toContain("Inputs: cluster snapshot.");
   expect(output).not.toMatch(/6,442|<= 6 GiB|Above recommended levels|not measured|not queried/);
 });

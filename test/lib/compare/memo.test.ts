@@ -46,7 +46,7 @@ describe("recommendation", () => {
     );
     expect(summary).toContain("It has the lowest 3-year TCO. It has the fewest VMs.");
     expect(summary).toContain(
-      `${formatUsd(costlier - cheaper)} higher, and it also tolerates the failure of a management cluster`
+      `${formatUsd(costlier - cheaper)} higher. Unlike the selected option, it tolerates the failure of a management cluster`
     );
   });
 
@@ -77,7 +77,7 @@ describe("recommendation", () => {
 describe("memo", () => {
   test("opens with the selected option's failure to be N+1", () => {
     const {warnings} = memoOf([{clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher"}]);
-    expect(warnings[0]).toMatch(/^Not N\+1: /);
+    expect(warnings[0]).toMatch(/^Not N\+1\. /);
   });
 
   test("lists the default growth among the assumptions", () => {

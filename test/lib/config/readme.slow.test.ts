@@ -65,7 +65,7 @@ test("README.md(every provider) says what machines are made of, and how there co
 
 test("README.md names the quotas that the plan needs", () => {
   expect(readmeOf({provider: "aws"})).toMatch(
-    /^- A default provider quota is too low\. Ask AWS for a quota of [\d,]+ vCPU, \d+ Elastic IPs/m
+    /^- Default quotas are too low for this fleet\. Ask AWS for an increase to [\d,]+ vCPU, \d+ Elastic IPs/m
   );
 });
 

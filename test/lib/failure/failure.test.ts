@@ -187,11 +187,9 @@ test("servers of one's own that have room spare a purchase, but not those of the
 
 test("failureOf(plan) tells clusters to take over from those that are managed once they are made anew", () => {
   const [, manager, region] = failing({...two, layout: "regional"}).rows.map(({message}) => message);
-  expect(manager).toMatch(
-    /keep running, unmanaged .* Failover to the 1 remaining management cluster requires a backup and more hardware: 7 nodes/
-  );
+  expect(manager).toMatch(/keep running, unmanaged .* Failover requires a backup and more hardware: 7 nodes/);
   expect(region).toMatch(
-    /the other 70 remain managed\. The fleet controller is down .* To manage the rebuilt clusters, the 1 remaining management cluster needs more hardware: 7 /
+    /the other 70 remain managed\. The fleet controller is down .* To manage the rebuilt clusters, the rest of the management plane needs more hardware: 7 /
   );
 });
 
@@ -224,13 +222,13 @@ test("every view says so where those that take over exceed a limit", () => {
   const [small, large] = [fleet(3_000), fleet(21_000)];
   const row = worstFailure(large, "management-cluster");
   expect(row.exceeds).toContainEqual(expect.stringMatching(/Machine objects/));
-  expect(row.message).toContain(`The added load exceeds a limit: ${row.exceeds.join("; ")}.`);
+  expect(row.message).toContain(`The added load exceeds a limit: ${row.exceeds.join(", and ")}.`);
   expect(survivedSentence(large, catalog)).toContain(
-    `a management cluster fails, failover exceeds a limit: ${row.exceeds.join("; ")}`
+    `a management cluster fails, the remaining management clusters would be overloaded: ${row.exceeds.join(", and ")}`
   );
-  expect(shortFailure(row, catalog)).toContain(`exceeds ${row.exceeds.length} limits`);
+  expect(shortFailure(row, catalog)).toContain(`would exceed ${row.exceeds.length} scaling limits`);
   expect(row.stops).toEqual(["150 clusters keep running, unmanaged."]);
-  expect(survivedSentence(small, catalog)).not.toContain("limit");
+  expect(survivedSentence(small, catalog)).not.toMatch(/limit|overloaded/);
   expect(shortFailure(worstFailure(small, "management-cluster"), catalog)).not.toContain("limit");
 });
 
@@ -253,15 +251,15 @@ describe("describeRedundancyGap", () => {
   test("names the limit that failover would exceed", () => {
     // Rancher supports 5,000 nodes, and the remaining management cluster would have all 9,000.
     const gap = gapOf({...pair, clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher"});
-    expect(gap).toMatch(/^Not N\+1: .*9,000 machines.*5,000/);
+    expect(gap).toMatch(/^Not N\+1\. .*9,000 machines.*5,000/);
   });
 
   test("says that a single management cluster has no failover target", () => {
-    expect(gapOf({clusters: 60})).toMatch(/^Not N\+1: .*no other can take over/);
+    expect(gapOf({clusters: 60})).toMatch(/^Not N\+1\. .*no other can take over/);
   });
 
   test("says that failover requires more hardware", () => {
-    expect(gapOf({...two, layout: "regional"})).toMatch(/^Not N\+1: .*need more hardware/);
+    expect(gapOf({...two, layout: "regional"})).toMatch(/^Not N\+1\. .*need more hardware/);
   });
 
   test("counts the hosted control planes that go down", () => {

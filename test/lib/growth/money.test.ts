@@ -109,9 +109,13 @@ test("files, memo and terminal have the same three figures, which add up to the 
     );
     expect(inMemo.map(([, usd]) => usd)).toEqual(three);
     for (const text of [growthText(ahead, priced), planText(planned, priced, ahead, {details: true})]) {
-      const costRows = text.match(/^(?:Upfront \(CapEx\)|Monthly \(OpEx\)|\d+-\w+ TCO) {2}.*/gm) ?? [];
-      const yearRows = /^PERIOD .*\n((?:.+\n?)+)/m.exec(text)?.[1]?.trimEnd().split("\n") ?? [];
-      const [figures = [], years = []] = [costRows, yearRows].map((lines) =>
+      const [cashFlow = "", rows = ""] = /^PERIOD .*\n((?:.+\n?)+)/m.exec(text) ?? [];
+      const costRows =
+        text.replace(cashFlow, "").match(/^(?:Upfront \(CapEx\)|Monthly \(OpEx\)|\d+-\w+ TCO) {2}.*/gm) ?? [];
+      const cashFlowRows = rows.trimEnd().split("\n");
+      const yearCount = cashFlowRows.findIndex((row) => row.startsWith("Total payments")) + 1;
+      const [yearRows, tcoRows] = [cashFlowRows.slice(0, yearCount), cashFlowRows.slice(yearCount)];
+      const [figures = [], years = [], toTco = []] = [costRows, yearRows, tcoRows].map((lines) =>
         lines.map((line) =>
           line
             .split(/ {2,}/)
@@ -123,6 +127,10 @@ test("files, memo and terminal have the same three figures, which add up to the 
       for (const [atOnce = 0, byMonth = 0, inAll] of years) expect(atOnce + byMonth).toBe(inAll);
       expect([0, 1, 2].map((column) => sum(years.slice(0, -1), (row) => row[column]))).toEqual(years.at(-1));
       expect([years[0]?.[2], years.at(-1)?.[2]]).toEqual([three[0], Math.round(money.total)]);
+
+      // The payments and any depreciation add up to the TCO in the last row.
+      const depreciation = sum(toTco.slice(0, -1).flat());
+      expect([Math.round(money.total) + depreciation, toTco.at(-1)?.[0]]).toEqual([three[2], three[2]]);
     }
   }
 });

@@ -80,7 +80,7 @@ test("a running cluster has the room of its nodes and of its quota, and steps th
   const done = steps(ahead).map((step) => step.slice(11));
   expect(done.filter((what) => /etcd quota|worker|^Launch/.test(what)).slice(0, 2)).toEqual([
     "Raise the etcd quota",
-    "Add 1 worker of your current size (8 vCPU and 32 GiB RAM each)"
+    "Add 1 worker with 8 vCPU and 32 GiB RAM, the same size as your existing workers"
   ]);
   for (const {clusters, room} of months) expect(room).toBeGreaterThanOrEqual(clusters);
 });
@@ -192,6 +192,10 @@ const metricsMoveOut: ScenarioInput = {
   centraliseMetrics: true
 };
 
+/** These fleets outgrow their capacity repeatedly, so that a short run also covers enough shortages. */
+const fastInCloud: ScenarioInput = {clusters: 600, machines: 12_000, provider: "aws", growthPercent: 120};
+const fastOnHosts: ScenarioInput = {clusters: 400, machines: 8_000, growthPercent: 120, free: {memoryGiB: 256}};
+
 test("the fleet is above its room exactly where a step says to buy or build; the room fits, and one cluster more does not", () => {
   let shortages = 0;
   fc.assert(
@@ -225,9 +229,13 @@ test("the fleet is above its room exactly where a step says to buy or build; the
       }
       expect(room.rows[0]?.clusters).toBe(room.enough);
     }),
-    {numRuns: tries(300, 10), endOnFailure: true, examples: [[secondRegionSoon], [metricsMoveOut]]}
+    {
+      numRuns: tries(300, 12),
+      endOnFailure: true,
+      examples: [[secondRegionSoon], [metricsMoveOut], [fastInCloud], [fastOnHosts]]
+    }
   );
-  expect(shortages).toBeGreaterThan(tries(300, 10) / 2);
+  expect(shortages).toBeGreaterThan(tries(300, 12) / 2);
 });
 
 test("a plan for new servers starts when they have come, and orders no more than its bill has", () => {

@@ -137,7 +137,7 @@ test("the time for Rancher to come back holds the five hours that were reported,
   expect(minutes?.likely).toBeLessThan(3 * 60);
   expect([rancher?.note, bare?.note]).toEqual([
     expect.stringContaining("roles, tokens and apps"),
-    expect.stringContaining("excludes a platform's users, tokens and agents")
+    expect.stringContaining("but not restoring platform users, tokens or agents")
   ]);
 });
 
@@ -183,7 +183,9 @@ test("the number follows the rule that the page says: demand divided by what may
     const {management, rule} = adviceFor(input, catalog);
     expect(management.clusters).toBe(Math.ceil(machines / 16_000));
     expect(rule).toContain(
-      machines > 16_000 ? `limits raise the count to ${management.clusters}` : "your requirements set the count"
+      machines > 16_000
+        ? `scaling limits raise the number to ${management.clusters}`
+        : "no limit requires additional management clusters"
     );
   }
 });

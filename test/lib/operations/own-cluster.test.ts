@@ -32,7 +32,7 @@ test("judgeCluster(own, plan) says whether the nodes are enough, and first how t
   const small = judged(["database 1.5e+09", "database 2.0e+09"], [/worker 8 32780988Ki/, "worker 1 2000000Ki"]);
   expect(small.enough).toBe(false);
   expect(small.sentence).toMatch(
-    /^Address the etcd quota first: the database is at 93% of it[.] Your 7 nodes are too small for 140/
+    /^Address the etcd quota first: the database is 93% full[.] Your 7 nodes are too small for 140/
   );
 });
 

@@ -71,9 +71,7 @@ const measuredAs = (line: string, by: string) =>
 
 test("nodesVerdict(plan) says first that etcd's quota is nearly full", () => {
   const {sentence} = nodesVerdict(measuredAs("database 1.5e+09", "database 2.0e+09"), catalog);
-  expect(sentence).toMatch(
-    /^Address the etcd quota first: the database is at 93% of it[.] Your 7 nodes are large enough/
-  ); // 2.0 / 2.147
+  expect(sentence).toMatch(/^Address the etcd quota first: the database is 93% full[.] Your 7 nodes are large enough/); // 2.0 / 2.147
   expect(nodesVerdict(measuredAs("", ""), catalog).sentence).toMatch(/^Your 7 nodes/); // 70 %
 });
 
@@ -121,8 +119,8 @@ test("nodesVerdict(plan) has the figure of the room, and names a quota that ends
     plan(atClusters(planned.scenario, count), catalog).demand.managementClusters[0]?.etcdDbMB.likely;
   expect(databaseAt(Number(quota?.clusters))).toBeLessThanOrEqual((0.75 * 2 ** 31) / 1e6);
   expect(databaseAt(Number(quota?.clusters) + 1)).toBeGreaterThan((0.75 * 2 ** 31) / 1e6);
-  expect(sentence).toContain(`Capacity: ${clusters} clusters like yours (N+1, 20% headroom)`);
-  expect(sentence).toContain(`The etcd quota supports only ${quota?.clusters} clusters.`);
+  expect(sentence).toContain(`They can support ${clusters} clusters like yours (N+1, 20% headroom)`);
+  expect(sentence).toContain(`you must raise the etcd quota to grow beyond ${quota?.clusters} clusters.`);
   const ahead = growthOf({...planned.scenario, to: 4 * clusters, by: "2028-12"}, catalog, "2026-12-22");
   const until = ahead.months.find(({fleet}) => fleet.clusters > clusters)?.fleet.date;
   expect(nodesVerdict(planned, catalog, roomAhead(ahead))).toMatchObject({enough: true, until});

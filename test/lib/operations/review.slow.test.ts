@@ -130,7 +130,7 @@ test("the outlook goes by machines that grow in the same clusters, and says when
 
 test.each<[from: string | RegExp, to: string, said: RegExp]>([
   ["", "", /^No significant changes/],
-  ["clusters.cluster.x-k8s.io 140", "clusters.cluster.x-k8s.io 139", /^The cluster count fell by 1 to 139[.]$/],
+  ["clusters.cluster.x-k8s.io 140", "clusters.cluster.x-k8s.io 139", /^The cluster count is now 139 \(down 1\)[.]$/],
   ["cluster-api v1.12.3", "cluster-api v1.13.1", /^cluster-api changed from v1.12.3 to v1.13.1[.]$/],
   ["qps=20", "qps=100", /^The cluster-api controller now runs with --kube-api-qps=100[.]$/],
   ["=2147483648", "=8589934592", /raised from 2 to 8 GiB[.] Quota utilization went from 33% to 8.1%/],
@@ -153,11 +153,11 @@ test.each<[from: string | RegExp, to: string, said: RegExp]>([
 test("verify begins with what changed, as text and as Markdown, and fails on a bound as it was measured", async () => {
   const looks = [lookOn(day(11), 130), lookOn(day(12), 140, [/database \d+/, "database 2000000000"])];
   expect((await headroom("verify", looks)).output).toMatch(
-    /^Changes since November 15, 2026:\n- The cluster count rose by 10/
+    /^Changes since November 15, 2026:\n- The cluster count is now 140 \(up 10\)/
   );
   const {output, over} = await headroom("verify --format markdown --fail-on hard", looks);
   expect(output).toMatch(
-    /^### Headroom\n\n\*\*Changes since[\s\S]*Control plane CPU[\s\S]*\n1[.] Now: The etcd database is at 93%/
+    /^### Headroom\n\n\*\*Changes since[\s\S]*Control plane CPU[\s\S]*\n1[.] Now: Defragment etcd .* The database is at 93%/
   );
   expect(over).toMatch(/^check failed: etcd-db/);
   expect((await headroom("verify --fail-on cost>1000000", looks)).over).toBe("");
@@ -247,7 +247,7 @@ test("a folder with a foreign file, or with files of two clusters, takes one lin
 test("looks may stand in one file, in any order and with line ends of Windows", async () => {
   const looks = monthly(120, 130, 140);
   const {changes} = await reviewed([looks.toReversed().join("").replaceAll("\n", "\r\n")]);
-  expect(changes[0]).toBe("The cluster count rose by 10 to 140.");
+  expect(changes[0]).toBe("The cluster count is now 140 (up 10).");
   await expect(reviewed([looks.join("").slice(0, -20)])).rejects.toThrow("snapshot 3 of 3: the snapshot is truncated");
 });
 

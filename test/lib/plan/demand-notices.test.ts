@@ -12,7 +12,7 @@ const at = (input: ScenarioInput) => completeScenario(input, catalog);
 test("remedyFor(limit) names management clusters where more of them help, a longer sync period after restarts, or nothing", () => {
   const wave = {id: "client-wave", of: "core", needs: 3};
   expect(remedyFor(wave, at({}), catalog)).toBe(
-    "Increase --sync-period for the core controller, or use 3 management clusters."
+    "Increase --sync-period for the core CAPI controller, or use 3 management clusters."
   );
   expect(remedyFor({id: "etcd-db", of: "", needs: 2}, at({}), catalog)).toBe("Use 2 management clusters.");
   expect(remedyFor({id: "nodes-per-workload-cluster", of: "", needs: null}, at({}), catalog)).toBeUndefined();
@@ -27,10 +27,10 @@ test("a limit that the flags of the plan lift is fine, with what happens without
   expect(limitVerdict(limits, catalog)).toMatchObject({
     status: "ok",
     message:
-      "Well within all limits. Closest limit: 6,000 VMs per Prism Central; the unofficial limit is 12,500 (confirm with Nutanix)."
+      "Well within all limits. Closest limit: 6,000 VMs per Prism Central vs. an unofficial limit of 12,500 (confirm with Nutanix)."
   });
   expect(notices.filter(({code}) => code === "flags-needed").map(({message}) => message)).toEqual([
-    "Apply this plan's flags to stay within limits. Without them, a limit is exceeded: the core controller takes 18 minutes to catch up after a restart; the limit is 10 minutes."
+    "Apply this plan's controller flags. With the default flags, a limit is exceeded: the core CAPI controller takes 18 minutes to catch up after a restart; the limit is 10 minutes."
   ]);
   const close = plan({clusters: 900, machines: 15_900, provider: "aws", platform: "cluster-api"}, catalog).notices;
   expect(close.find(({code}) => code === "flags-needed")?.message).toMatch(
@@ -55,7 +55,7 @@ test("plan() names the limit that raised the number of management clusters, not 
   expect(limits[0]).toMatchObject({id: "client-wave", status: "over"});
   const said = notices.find(({code}) => code === "raised-by-limit")?.message;
   expect(said).toBe(
-    `The fleet requires ${management.clusters} management clusters. Limiting factor: VMs per Prism Central. All management clusters use the same standard size.`
+    `The fleet requires ${management.clusters} management clusters. Limiting factor: VMs per Prism Central. All management clusters have identical hardware.`
   );
 });
 
@@ -67,7 +67,7 @@ test("plan() names a management cluster that only the end of the measurements as
   const [two, one] = [plan(fleet, aws), plan({...fleet, managementClusters: 1}, aws)];
   const usd = Math.round((two.cost?.month.plan ?? 0) - (one.cost?.month.plan ?? 0));
   const why =
-    "Benchmark coverage adds 1 management cluster to the plan. No benchmark has tested more than 20,000 Machine objects per management cluster, so the plan uses 2 management clusters to stay within that range.";
+    "The plan adds 1 management cluster to stay within benchmarked sizes. No benchmark has tested more than 20,000 Machine objects per management cluster, so the plan uses 2 management clusters.";
   expect(said(two)).toEqual([`${why} The extra amortized cost is $${usd.toLocaleString("en")}/month.`]);
   expect(said(plan(fleet, catalog))).toEqual([why]);
   expect(said(one)).toEqual([]);

@@ -69,7 +69,7 @@ test("what cannot be built is neither the cheapest of a comparison nor recommend
     /^Option B is selected: 3 management clusters in 3 regions/
   );
   expect(recommendation(options, fleet, priced)).toMatch(
-    /^A cannot be built as specified: .* Option B can be built: 3 management clusters in 3 regions, 3-year TCO \$[\d,]+\./
+    /^A cannot be built as specified: .* Option B can be built: 3 management clusters in 3 regions, with a 3-year TCO of \$[\d,]+\./
   );
   const multi = optionOf("b", {...kept, layout: "multi", managementClusters: 2});
   expect(answer([a, multi], priced)).toMatch(/^None of these plans can be built as specified\. A cannot /);

@@ -49,11 +49,13 @@ test("notices name a field of the scenario, the warnings first", () => {
 test("extrapolated counts only constants that a plan rests on: those of Ironic with Metal3", () => {
   const counted = (input: ScenarioInput) => {
     const said = notices({clusters: 100, machines: 2_000, basis: "demand", ...input}).map(({message}) => message);
-    return said.filter((message) => message.includes("Benchmarks stop at"));
+    return said.filter((message) => message.includes("The benchmarks went up to only"));
   };
   const [metal3, aws] = [counted({provider: "metal3"}), counted({provider: "aws"})];
   expect(aws).toEqual([]);
-  expect(metal3).toEqual([expect.stringContaining("2,000 machines per management cluster. Benchmarks stop at 40")]); // hosts of Ironic
+  expect(metal3).toEqual([
+    expect.stringContaining("2,000 machines per management cluster. The benchmarks went up to only 40")
+  ]); // hosts of Ironic
 });
 
 test("nothing is extrapolated up to the largest fleet that ran under all managers, and one machine more is", () => {

@@ -16,7 +16,7 @@ describe("describeDesign", () => {
     [{clusters: 1}, "1 cluster needs 1 management cluster"],
     [xl, "1,800 clusters need 6 management clusters in 3 regions"],
     [{...xl, managementClusters: 9}, "1,800 clusters on 9 management clusters in 3 regions"],
-    [{...xl, basis: "guide"}, "The guide sizes 1,800 clusters with 3 management clusters in 3 regions"]
+    [{...xl, basis: "guide"}, "The NKP scaling guide recommends 3 management clusters in 3 regions for 1,800 clusters"]
   ])("headline %#", (input, headline) => {
     expect(describeDesign(plan(input, catalog))).toBe(headline);
   });
@@ -34,7 +34,7 @@ describe("describeProblem", () => {
 
 describe("describeConstraint", () => {
   test("names the limit that sets the number of management clusters", () => {
-    expect(describeConstraint(plan(xl, catalog))).toMatch(/Prism Central sets the count/);
+    expect(describeConstraint(plan(xl, catalog))).toMatch(/is determined by the limit on VMs per Prism Central/);
   });
 
   test("names the closest limit if one management cluster is enough", () => {
@@ -44,9 +44,11 @@ describe("describeConstraint", () => {
 
 describe("describeOtherSizing", () => {
   test("compares each sizing method with the other", () => {
-    expect(describeOtherSizing(plan(xl, catalog), catalog)).toMatch(/XL design uses 3 management .* exceeds a limit/);
+    expect(describeOtherSizing(plan(xl, catalog), catalog)).toMatch(
+      /XL design uses 3 management .* exceeds the limit on /
+    );
     expect(describeOtherSizing(plan({...xl, basis: "guide"}, catalog), catalog)).toMatch(
-      /^Calculated sizing uses 6 management clusters and [\d,]+ vCPU\.$/
+      /^For comparison, calculated sizing uses 6 management clusters and [\d,]+ vCPU\.$/
     );
   });
 });

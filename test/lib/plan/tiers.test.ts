@@ -22,7 +22,7 @@ test("tierRows(plan) has a row for what is off, with what it adds once it is swi
   ]);
   const etcd = rows.find(({id}) => id === "etcd");
   expect(etcd?.why).toMatch(
-    /^Shares the control plane nodes\. Dedicated nodes are needed above about [\d,]+ clusters per management cluster \(yours has \d+\)\.$/
+    /^Placed on the control plane nodes\. Dedicated nodes are needed above about [\d,]+ clusters per management cluster \(yours has \d+\)\.$/
   );
   const own = plan({clusters: 60, ...etcd?.input}, catalog);
   expect(etcd?.added?.month).toBeCloseTo((own.cost?.month.plan ?? 0) - (planned.cost?.month.plan ?? 0), 2);

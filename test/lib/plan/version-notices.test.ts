@@ -13,7 +13,7 @@ test("versionNotices() tells what a provider needs, and when its contract ends",
   expect(said({provider: "nutanix"})).toMatchInlineSnapshot(`
     [
       "provider-needs: CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.",
-      "contract-ends: Upgrade CAPX v1.10 before Cluster API v1.16 (April 2027). That release drops the v1beta1 contract, which this provider version implements.",
+      "contract-ends: Upgrade CAPX v1.10 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPX v1.10 implements.",
     ]
   `);
   expect(said({provider: "vsphere"})).toEqual([]); // v1beta2

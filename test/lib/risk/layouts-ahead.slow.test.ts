@@ -53,7 +53,7 @@ test("layoutsAhead(input) gives no column to what is over a limit on the day, ho
   const input = {...small, to: 1_000, managementClusters: 4};
   const {columns, faults} = layoutsAhead(input, onprem, today);
   expect(columns.map(({id}) => id)).not.toContain("single");
-  expect(faults).toMatch(/^“Single” is ruled out: /);
+  expect(faults).toMatch(/^“Single” is ruled out for the forecast fleet: /);
 });
 
 test("layoutsAhead(input) keeps the present layout where it does not work, and names one that does", () => {

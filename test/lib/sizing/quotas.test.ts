@@ -30,10 +30,10 @@ function requests(input: ScenarioInput): string[] {
 // Network Load Balancer, of 5, 5, 5 in each zone, and 50
 test("quotas of AWS name, beside vCPU, Elastic IPs at the first cluster, then VPCs, NAT gateways and load balancers", () => {
   expect(requests({provider: "aws", clusters: 100})).toEqual([
-    "Ask AWS for a quota of 303 Elastic IPs (cluster 1)",
-    "Ask AWS for a quota of 102 VPCs (cluster 4)",
-    "Ask AWS for a quota of 101 NAT gateways per zone (cluster 5)",
-    "Ask AWS for a quota of 101 Network Load Balancers (cluster 50)"
+    "Ask AWS for an increase to 303 Elastic IPs (cluster 1)",
+    "Ask AWS for an increase to 102 VPCs (cluster 4)",
+    "Ask AWS for an increase to 101 NAT gateways per zone (cluster 5)",
+    "Ask AWS for an increase to 101 Network Load Balancers (cluster 50)"
   ]);
 });
 
@@ -56,9 +56,11 @@ test("one workload cluster on AWS needs six Elastic IPs, three of them for its m
 
 test("quotas of managed services count the clusters that they run; one that nobody raises takes another project", () => {
   const fleet = {clusters: 150, controlPlaneMachines: 0} as const;
-  expect(requests({...fleet, provider: "azure"})).toEqual(["Ask Azure for a quota of 150 AKS clusters (cluster 101)"]);
+  expect(requests({...fleet, provider: "azure"})).toEqual([
+    "Ask Azure for an increase to 150 AKS clusters (cluster 101)"
+  ]);
   expect(requests({...fleet, provider: "gcp"})).toEqual([
-    "Spread the load across more than one project (2 are needed, with up to 100 GKE clusters each) (cluster 101)"
+    "Spread the clusters across 2 projects (the limit is 100 GKE clusters per project) (cluster 101)"
   ]);
   // CAPA makes a network for each EKS cluster as well, but no load balancer
   expect(quotasOver(besideVcpu(quotasOf({...fleet, provider: "aws"}))).map(({id}) => id)).toEqual([
@@ -87,7 +89,7 @@ test("quotas count each region by itself, and those of a subscription all region
     ["eastus", 752] // with two management clusters
   ]);
   expect(quota(azure, "azure/resource-groups")).toMatchObject({region: "", demand: 1_003, endsAt: 978});
-  expect(requests(azure)).toContain("Ask Azure for a quota of 502 public IP addresses in westeurope (cluster 5)");
+  expect(requests(azure)).toContain("Ask Azure for an increase to 502 public IP addresses in westeurope (cluster 5)");
 });
 
 // Giant Swarm: 1,061 machines have 2,000 to 2,976 reconciles in 10 minutes, 3.3 to 5 a second (prometheus-rules 2113, 2102)
@@ -108,7 +110,7 @@ test("a user of vCenter has 550 sessions, of which each cluster takes three", ()
   const sessions = (clusters: number) => quota({provider: "vsphere", clusters}, "vsphere/sessions");
   expect(sessions(5)).toMatchObject({demand: 18, status: "ok"});
   expect(requests({provider: "vsphere", clusters: 200})).toEqual([
-    "Spread the load across more than one account (2 are needed, with up to 550 vCenter sessions each) (cluster 183)"
+    "Spread the clusters across 2 service accounts (the limit is 550 vCenter sessions per service account) (cluster 183)"
   ]);
 });
 
@@ -149,9 +151,9 @@ test("a fleet is not told to ask before a cluster that it has long since", () =>
   const {notices} = plan({clusters: 180, provider: "aws"}, catalog);
   const {message} = notices.find(({code}) => code === "quotas") ?? {};
   expect(message).toMatch(
-    /^A default provider quota is too low\. Ask AWS for a quota of [\d,]+ vCPU, 543 Elastic IPs, 182 VPCs, /
+    /^Default quotas are too low for this fleet\. Ask AWS for an increase to [\d,]+ vCPU, 543 Elastic IPs, 182 VPCs, /
   ); // three for each cluster, and for the one that manages them
-  expect(message).not.toContain("until you reach");
+  expect(message).not.toContain("No action needed until");
 });
 
 const said = (input: ScenarioInput, code = "quotas") =>
@@ -165,7 +167,7 @@ test("the vCPU of an Azure subscription stop the first cluster, and with 350 the
   const first = {...elsewhere, clusters: 1, machines: 6};
   expect(quota(first, "azure/vcpu")).toMatchObject({demand: 36, capacity: 20, status: "over", endsAt: 1});
   expect(said(first)).toMatch(
-    /^A default provider quota is too low\. Ask Azure for a quota of 36 vCPU, unless you have already done so\./
+    /^Default quotas are too low for this fleet\. Ask Azure for an increase to 36 vCPU, unless you have already done so\./
   );
   const sizes = {machineSizes: {controlPlaneVcpu: 8, workerVcpu: 5}, quota: {"azure/vcpu": 350}};
   const ten = {...elsewhere, clusters: 10, machines: 70, ...sizes};
@@ -198,7 +200,7 @@ test("a quota without a number is unchecked until it is entered, also in one reg
   expect(family({regions, quota: {"azure/family-vcpu@eu": 1_000}})).toEqual(["eu ok", "us unchecked"]);
   expect(family({regions, quota: {"azure/family-vcpu": 1_000, "azure/family-vcpu@us": 2}})).toEqual(["us over"]);
   expect(said({...three, quota: {"azure/vcpu": 350}})).toMatch(
-    /^Some provider quotas are unknown\. Check that your subscription allows 128 vCPU in/
+    /^Some provider quotas are unknown\. Check that your subscription allows 128 vCPU for your VM family/
   );
   expect(said({...three, quota: {"azure/vcpu": 350, "azure/family-vcpu": 350}})).toBeUndefined();
 });
@@ -235,7 +237,7 @@ test("a quota that was entered ends the room, and is asked for when the fleet gr
   expect([enough, rows[0]]).toMatchObject([9, {id: "azure/vcpu", used: 108, capacity: 350, clusters: 9}]);
   const tenth = ahead.months.find(({fleet}) => fleet.clusters >= 10)?.fleet.date;
   expect(actionsOf(ahead, catalog).filter(({kind}) => kind === "quota")).toMatchObject([
-    {neededBy: tenth, why: expect.stringContaining("Ask Azure for a quota of 540 vCPU (currently 350).")}
+    {neededBy: tenth, why: expect.stringContaining("Ask Azure for an increase to 540 vCPU (currently 350).")}
   ]);
   expect(roomNow(plan(fleet, catalog).scenario, catalog).enough).toBeGreaterThan(9);
 });

@@ -92,7 +92,7 @@ test("measuredAgainst(plan, answers) holds targets and bounds, and a missed one 
     why: "cluster; within the upper threshold of 100"
   });
   expect(verdict(fleet, {measured: good}, verify())).toMatchInlineSnapshot(
-    `"Passed: 4 targets and 2 hard limits. 4 targets were not measured."`
+    `"No checks failed. The cluster meets 4 measured targets and is within 2 hard limits. Another 4 targets were not measured."`
   );
   const bad = against({
     ...healthy,
@@ -123,8 +123,8 @@ test("verdict(plan, results) never says met where an alert of the plan would fir
   expect(
     measured.targets.filter(({status}) => status === "fail").map(({id, target, why}) => [id, target, why])
   ).toEqual([
-    ["leader-changes", 3, "threshold of the EtcdFrequentLeaderChanges alert"],
-    ["api-rejected", 0, "workload-low; threshold of the APIServerRejectsRequests alert"]
+    ["leader-changes", 3, "triggers the EtcdFrequentLeaderChanges alert if exceeded"],
+    ["api-rejected", 0, "workload-low; triggers the APIServerRejectsRequests alert if exceeded"]
   ]);
   // an API server has 400 + 200 seats unless told otherwise
   expect(measured.checks.find(({id}) => id === "in-flight")).toMatchObject({target: 600, status: "fail"});
@@ -134,7 +134,9 @@ test("verdict(plan, results) never says met where an alert of the plan would fir
     "api-rejected": vector(["0"]),
     "in-flight": vector(["600"])
   };
-  expect(verdict(fleet, {measured: against(well)}, verify())).toMatch(/^Passed: 6 targets/);
+  expect(verdict(fleet, {measured: against(well)}, verify())).toMatch(
+    /^No checks failed\. The cluster meets 6 measured targets/
+  );
 });
 
 test("measuredAgainst(plan, answers) takes the management cluster that is named, and the largest otherwise", () => {

@@ -30,7 +30,9 @@ test("checkFio(result, plan) holds p99, sequential and concurrent IOPS against t
   ]);
   expect(rows.find(({id}) => id === "sequential-iops")).toMatchObject({measured: 800, target: 500, margin: 0.6});
   expect(notes).toEqual(["Job etcd-wal flushed 9,999 times"]);
-  expect(verdict(large, {fio: {rows, notes}}, verify())).toBe("Passed: 3 targets.");
+  expect(verdict(large, {fio: {rows, notes}}, verify())).toBe(
+    "No checks failed. The cluster meets 3 measured targets."
+  );
 });
 
 test("checkFio(result, plan) keeps a target that is met to the digit, and misses it a digit beyond", () => {
@@ -45,7 +47,9 @@ test("checkFio(result, plan) says what was not measured, and what makes a result
     fioJob({name: "r", read: {total_ios: 1}})
   );
   expect(rows.find(({id}) => id === "iops")).toMatchObject({measured: null, margin: null, status: "not measured"});
-  expect(verdict(large, {fio: {rows, notes}}, verify())).toBe("Passed: 2 targets. 1 target was not measured.");
+  expect(verdict(large, {fio: {rows, notes}}, verify())).toBe(
+    "No checks failed. The cluster meets 2 measured targets. Another 1 target was not measured."
+  );
   expect(notes).toMatchInlineSnapshot(`
     [
       "Job etcd-wal flushed 419 times",
