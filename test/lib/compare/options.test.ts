@@ -87,7 +87,7 @@ describe("nameOptions", () => {
   });
 
   test("tells the same fleet apart by its sizing method or its commitment", () => {
-    expect(names({basis: "guide"}, {})).toEqual(["Guide sizing", "Calculated sizing"]);
+    expect(names({basis: "guide"}, {})).toEqual(["NKP guide sizing", "Calculated sizing"]);
     expect(names({priceBook: "aws"}, {priceBook: "aws", commitment: "3yr"})).toEqual([
       "Commitment: On-demand",
       "Commitment: 3 years"
