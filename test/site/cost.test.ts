@@ -25,7 +25,7 @@ async function rowsOf(page: Page, name: string): Promise<Record<string, number[]
 /** Returns the five standard money figures, which the Overview shows partly as notes. */
 async function moneyFigures(page: Page): Promise<number[]> {
   await untilStill(page);
-  const text = (await page.locator(".key-figures > div").allTextContents()).join(" ");
+  const text = (await page.locator(".key-figures").locator("dt, dd > b, small").allTextContents()).join(" ");
   const names = ["Upfront (CapEx)", "Monthly (OpEx)", "Amortized monthly", "3-year TCO", "P90 budget"];
   for (const name of names) expect(text).toContain(name);
   return names.map((name) => amountIn(text.slice(text.indexOf(name))));
