@@ -31,12 +31,19 @@ test("the build has the pages, and none shows an error", () => {
   expect(pages.filter((page) => read(page).includes("observablehq--error"))).toEqual([]);
 });
 
+/** Sections whose ID is set by a component rather than by the page. */
+const componentOfSection: Readonly<Record<string, string>> = {
+  "measurements#beside": "src/components/sources/guide-comparison.ts",
+  "measurements#not-predicted": "src/components/sources/accuracy.ts"
+};
+
 test("every section that a released page had leads to one that is there", () => {
   const sections = readFileSync("test/released/anchors.txt", "utf8").trim().split("\n");
   const missing = sections.filter((section) => {
     const [page = "", id] = section.split("#");
     const [name, now] = (page in movedPages ? sectionOfMovedPage(page, `#${id}`) : sectionNow(section)).split("#");
-    const source = readFileSync(name ? `src/pages/${name}.md` : "src/index.md", "utf8");
+    const pageFile = name ? `src/pages/${name}.md` : "src/index.md";
+    const source = readFileSync(componentOfSection[`${name}#${now}`] ?? pageFile, "utf8");
     return !source.includes(`id="${now}"`) && !source.includes(`id: "${now}"`);
   });
   expect(missing).toEqual([]);
