@@ -38,7 +38,7 @@ describe("describeConstraint", () => {
   });
 
   test("names the closest limit if one management cluster is enough", () => {
-    expect(describeConstraint(plan({clusters: 60}, catalog))).toMatch(/^Closest limit: .*Prism Central, at 9\.6%/); // 1,200 of 12,500
+    expect(describeConstraint(plan({clusters: 60}, catalog))).toMatch(/^Closest limit: .*Prism Central, 9\.6% used/); // 1,200 of 12,500
   });
 });
 

@@ -31,7 +31,7 @@ test("what auto takes, as the help of a field says it, is the constant that the 
 test("the cap of the guide, as the help of the own cap says it, is that of its tables", () => {
   const inXl = catalog.rules.find(({id}) => id === "xl-policy-cap")?.value;
   const elsewhere = catalog.limits.find(({id}) => id === "clusters-per-management-cluster")?.value;
-  expect(numbersIn(fields.policyCap.help)).toEqual([inXl, elsewhere]);
+  expect(numbersIn(fields.policyCap.help)).toEqual([elsewhere, inXl]);
 });
 
 test("parseWorkload(query) reads its own parameters and leaves the scenario's alone", () => {
