@@ -21,7 +21,7 @@ test("the Overview links to the guide comparison, which shows the same cost and 
   expect(await page.locator("dialog.explain h2").textContent()).toBe("Why 240 vCPU?");
   await page.keyboard.press("Escape");
 
-  expect(await page.locator(".caveats").textContent()).toMatch(/^Not directly comparable.*centralized metrics/);
+  expect(await page.locator(".caveats").textContent()).toMatch(/^Not directly comparable.*fleet-wide metrics/);
   await page.getByRole("button", {name: "Switch this plan to the guide's components"}).click();
   await page.getByText("Directly comparable.", {exact: true}).waitFor();
   expect(problems).toEqual([]);
