@@ -83,7 +83,9 @@ test("tier switches and the sizing method redraw the architecture and keep the k
 test("a region shows its blast radius when it is clicked", async () => {
   const {page} = await visit("?clusters=900&regions=us,eu,apac&layout=multi");
   await page.locator(".region .fleet").first().click();
-  expect(await textOf(page, ".blast-radius")).toMatch(/^If region us fails: 300 clusters down, 600 running but unmanaged/);
+  expect(await textOf(page, ".blast-radius")).toMatch(
+    /^If region us fails: 300 clusters down, 600 running but unmanaged/
+  );
   expect(await page.locator(".region .tag").allTextContents()).toEqual(["Down", "Unmanaged", "Unmanaged"]);
 
   await page.getByRole("button", {name: "eu: show blast radius"}).press("Enter");

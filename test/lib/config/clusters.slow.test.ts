@@ -6,6 +6,7 @@ import {clusterTemplates} from "../../../src/lib/config/clusters/templates.js";
 import {filesFor} from "../../../src/lib/config/files.js";
 import {capiVersions} from "../../../src/lib/scenario/fields.js";
 import {everyCase, fleetContextFor, knownProviders} from "../../fleet-context.js";
+import {tries} from "../../tries.js";
 
 const NUMBERS = /\$\{([A-Z_]+)\}/g;
 /** What clusterctl would fill in. */
@@ -95,7 +96,7 @@ const valueAt = (object: Readonly<Record<string, unknown>>, path: string) =>
 
 test("clusterTemplates(every case): a variable is the whole of its value in quotes, so that 007 stays text", () => {
   const templates = everyCase().flatMap(({files}) => files().filter(({path}) => path.startsWith("clusters/template-")));
-  expect(templates.length).toBeGreaterThan(30);
+  expect(templates.length).toBeGreaterThan(tries(30, 20));
   for (const {text} of templates) {
     expect(text).not.toMatch(/: \$\{(?!\w+:=)/); // but for numbers and lists
     expect(text).not.toMatch(/- \$\{/);

@@ -46,7 +46,9 @@ test("layoutsAhead(input) does not claim that the guide's design works when it e
   // The guide puts 600 clusters, or 15,000 VMs, on each Prism Central, whose limit is 12,500.
   const input = {clusters: 1_800, machines: 45_000, regions: regionsOf("a", "b", "c"), horizon: 1};
   const {caption} = layoutsAhead(input, onprem, today);
-  expect(caption).toMatch(/^Regional, Centralized and Hierarchical support .* The guide's XL design is not viable/);
+  expect(caption).toMatch(
+    /^Regional, Centralized and Hierarchical support .* NKP scaling guide design \(XL\) is not viable/
+  );
 });
 
 test("layoutsAhead(input) gives no column to what is over a limit on the day, however cheap it is today", () => {
