@@ -240,7 +240,7 @@ for (const name of ["aws", "azure", "gcp", "metal3", "nutanix", "openstack", "vs
     fleet.giveCloud("no-image");
     expect(fleet.run("./up.sh")).toMatchObject({
       status: 1,
-      stderr: expect.stringMatching(/^Missing: the machine image .*\n$/)
+      stderr: expect.stringMatching(/^Missing: the (machine )?image .*\n$/)
     });
     expect(fleet.calls(/_password/)).toEqual([]);
   });

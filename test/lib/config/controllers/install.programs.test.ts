@@ -72,7 +72,7 @@ test("tunedManagers(any provider whose machines are made by a manager) has a wor
     for (const name of names) {
       const [few, many] = [5, 40].map((atOnce) => of(atOnce)?.settings.find((setting) => setting.name === name));
       expect([name, few?.value, many?.value]).toEqual([name, few?.default, 40]);
-      expect(many?.why).toMatch(/^max\(40, .*\)\. One worker per machine that the provider creates concurrently$/);
+      expect(many?.why).toBe("One worker per machine that the provider creates concurrently");
     }
   }
   const clusters = settingsOf(contextFor({...large, provider: "vsphere", prismConcurrency: 40}), "capv");
