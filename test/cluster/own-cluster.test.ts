@@ -85,7 +85,7 @@ test.skipIf(inject("leftOut"))("headroom-cluster.sh tells the fleet and the node
   const {clusters, machines, controlPlaneMachines} = scenarioOf(own, verify().queries, catalog);
   expect({clusters, machines, controlPlaneMachines}).toEqual({...fleet, controlPlaneMachines: 1});
   expect(own.nodes).toMatchObject([{nodes: 3, role: "control-plane", vcpu: 4}]);
-  expect(own.unread).toEqual(["use"]); // there is no metrics-server
+  expect(own.unread).toEqual(["resource usage from metrics-server"]);
   expect(own.managers.map(({version}) => version)).toEqual([OLD, OLD, OLD]);
   expect(text).not.toMatch(/secret-host|fleet-000|laboratory|127[.]0[.]0[.]1/);
   expect(statSync(join(workspace.folder, "headroom-cluster.txt")).size).toBeLessThan(20_000);
