@@ -30,7 +30,7 @@ export function describeConstraint({management, needed, limits, binding}: Plan):
   const strictest = greatest(Object.values(needed), ({managementClusters}) => managementClusters);
   const deciding = limits.find(({id}) => id === strictest?.limit);
 
-  // With one management cluster per region, every limit asks for the same number, so none of them decides it.
+  // With one management cluster per region, every limit requires the same number, so none of them decides it.
   const hasSeveralInRegion = management.regions.some(({managementClusters}) => managementClusters > 1);
   if (deciding && hasSeveralInRegion && strictest?.managementClusters === management.clusters)
     return `The number of management clusters is determined by the limit on ${lowerFirst(deciding.label)}.`;
