@@ -6,7 +6,7 @@ import {basename, dirname, join, relative, resolve} from "node:path";
 import {build, type Metafile, type Plugin, transform} from "esbuild";
 import {configTables, helpTemplate, library, priceBook, verifyTables} from "../src/data/tables.js";
 import {priceBooks} from "../src/lib/catalog/price-books.js";
-import {once} from "../src/lib/model/once.js";
+import {memoize} from "../src/lib/model/once.js";
 
 /**
  * Framework serves each module by itself and each package whole: some 150 requests a page. This joins the modules of a built site
@@ -54,7 +54,7 @@ function keepModelWhole(entries: readonly string[], modules: readonly string[]):
     if (!found) throw new Error(`the site has no module ${name}`);
     return found;
   }) as [string, string];
-  const importsOf = once((file: string) => askedFor(file, /(?:from|import) ?"(\.[^"]+\.js)"/g));
+  const importsOf = memoize((file: string) => askedFor(file, /(?:from|import) ?"(\.[^"]+\.js)"/g));
   const reachedFrom = (file: string) => {
     const reached = new Set([file]);
     for (const one of reached) for (const other of importsOf(one)) reached.add(other);

@@ -5,7 +5,7 @@ import {exitCode} from "./lib/cli/exit-codes.js";
 import type {Files, Stream} from "./lib/cli/files.js";
 import {run} from "./lib/cli/run.js";
 import type {ConfigFile} from "./lib/config/config-file.js";
-import {messageOf, withoutControl} from "./lib/text/parse.js";
+import {errorMessage, withoutControl} from "./lib/text/parse.js";
 import {fileFailure} from "./system/file-failure.js";
 import {parallelLines} from "./system/parallel-lines.js";
 import {INPUT, readFile, readTableFile} from "./system/read-file.js";
@@ -93,6 +93,6 @@ function fromHere(path: string): string {
 }
 
 main(process.argv.slice(2)).catch((error: unknown) => {
-  say(messageOf(error));
+  say(errorMessage(error));
   process.exitCode = exitCode(error instanceof OutputError ? "nothingDone" : "badInput");
 });

@@ -8,7 +8,7 @@ import {growthText} from "../src/lib/export/growth.js";
 import {billCsv, planFile} from "../src/lib/export/plan.js";
 import {planText} from "../src/lib/export/terminal.js";
 import {failureOf} from "../src/lib/failure/failure.js";
-import {growthOf} from "../src/lib/growth/growth.js";
+import {forecastGrowth} from "../src/lib/growth/growth.js";
 import {layoutsOf} from "../src/lib/layout/layouts.js";
 import {costHeadline, headline} from "../src/lib/plan/headline.js";
 import {hardwareOf, plan} from "../src/lib/plan/plan.js";
@@ -38,7 +38,7 @@ function figuresOf(input: ScenarioInput, withFailures: boolean): Readonly<Record
   const compared = withFailures ? compareAll(twice) : compareTotals([planned, planned]);
   const inComparison = (figure: string, level = "total") =>
     compared.find((row) => row.figure === figure && row.level === level)?.values[1]?.plan ?? 0;
-  const [first] = growthOf({...input, horizon: 1}, catalog, TODAY).months;
+  const [first] = forecastGrowth({...input, horizon: 1}, catalog, TODAY).months;
   const swept = resultCells(planned);
   const groups = rollUpByGroup(planned);
   const inGroups = (figure: "nodes" | "vcpu" | "memoryGiB") =>
@@ -110,7 +110,7 @@ test("sentences, layouts and growth count the same nodes, those of pods among th
     const planned = plan(input, books.onprem);
     const told = formatNumber(hardwareOf(planned).nodes.plan);
     const [month = ""] =
-      growthText(growthOf({...input, horizon: 1}, books.onprem, TODAY), books.onprem).match(/^\d{4}-.*$/m) ?? [];
+      growthText(forecastGrowth({...input, horizon: 1}, books.onprem, TODAY), books.onprem).match(/^\d{4}-.*$/m) ?? [];
     const present = layoutsOf(input, books.onprem).filter(({isCurrent}) => isCurrent);
     expect(month.split(/ {2,}/)[5]).toBe(told);
     expect(present.map((layout) => formatNumber(hardwareOf(layout.plan).nodes.plan))).toEqual([told]);

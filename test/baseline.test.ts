@@ -7,7 +7,7 @@ import type {ConfigFile} from "../src/lib/config/config-file.js";
 import {planText} from "../src/lib/export/terminal.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {presets} from "../src/lib/scenario/scenario.js";
-import {messageOf} from "../src/lib/text/parse.js";
+import {errorMessage} from "../src/lib/text/parse.js";
 import {readFile} from "../src/system/read-file.js";
 import {answers} from "./answers.js";
 import {cliFiles} from "./cli-files.js";
@@ -101,7 +101,7 @@ async function headroom(args: readonly string[], files: Map<string, string>) {
     if (over) say(over);
     return {output: output + rows, said, status: over ? code : 0};
   } catch (error) {
-    say(messageOf(error));
+    say(errorMessage(error));
     return {output: "", said, status: exitCode("badInput")};
   }
 }

@@ -1,7 +1,7 @@
 import {existsSync, readdirSync, readFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {expect, test} from "vitest";
-import {readFormula, workOut} from "../src/lib/model/arithmetic.js";
+import {compileFormula, evaluateFormula} from "../src/lib/model/arithmetic.js";
 import {explain} from "../src/lib/plan/explain.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {outputOf} from "./cli-files.js";
@@ -59,7 +59,8 @@ test("model.md has the figures of its plan, and its arithmetic leads to them", (
   for (const [, arithmetic = "", said = "", decimals = "", path = ""] of rows) {
     const {value} = explain(planned, priced, path);
     expect(said.replaceAll(",", ""), path).toBe(value.toFixed(decimals.length));
-    if (arithmetic.trim()) expect(workOut(readFormula(arithmetic.trim(), 0), []) / value, path).toBeCloseTo(1, 2);
+    if (arithmetic.trim())
+      expect(evaluateFormula(compileFormula(arithmetic.trim(), 0), []) / value, path).toBeCloseTo(1, 2);
   }
 });
 

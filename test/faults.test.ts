@@ -3,7 +3,7 @@ import {expect, test} from "vitest";
 import {priceBooks} from "../src/lib/catalog/price-books.js";
 import {compareAll} from "../src/lib/compare/compare.js";
 import {etcdSettings} from "../src/lib/config/control-plane.js";
-import {inNumbers, type Numbers} from "../src/lib/model/value.js";
+import {type Evaluated, evaluateAsNumbers} from "../src/lib/model/value.js";
 import {planValues} from "../src/lib/operations/values.js";
 import {headline} from "../src/lib/plan/headline.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
@@ -115,7 +115,7 @@ test("a cap of one's own is a limit once it is set, and not before", () => {
 });
 
 /** What a larger fleet shall not have less of; without the cost where a machine fits no host, and is in no total. */
-const grownFigures = ({figures: {totals, management}, month = Number.NaN, incomplete}: Numbers<FigureRun>) => [
+const grownFigures = ({figures: {totals, management}, month = Number.NaN, incomplete}: Evaluated<FigureRun>) => [
   management.clusters,
   totals.vcpu.plan,
   totals.memoryGiB.plan,
@@ -150,7 +150,9 @@ test("cost and hardware never fall when clusters or machines grow, step by step"
   fc.assert(
     fc.property(fleets, ({book: {priceBook, priced}, density, start, grows, steps, ...rest}) => {
       const planOf = (fleet: {clusters: number; machines: number}) =>
-        grownFigures(inNumbers(() => figureRun(completeScenario({...rest, priceBook, ...fleet}, priced), priced)));
+        grownFigures(
+          evaluateAsNumbers(() => figureRun(completeScenario({...rest, priceBook, ...fleet}, priced), priced))
+        );
       let fleet = {clusters: start, machines: start * density};
       let had = planOf(fleet);
       for (const step of steps) {

@@ -1,9 +1,9 @@
 import {expect, test} from "vitest";
 import {auditTotals} from "../src/lib/catalog/stated-totals.js";
-import {inNumbers} from "../src/lib/model/value.js";
+import {evaluateAsNumbers} from "../src/lib/model/value.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {completeScenario} from "../src/lib/scenario/scenario.js";
-import {contextOf} from "../src/lib/sizing/context.js";
+import {createSizingContext} from "../src/lib/sizing/context.js";
 import {guideRows, rungAt, tierOf} from "../src/lib/sizing/guide.js";
 import {election} from "../src/lib/sizing/targets.js";
 import golden from "./golden/guides.json" with {type: "json"};
@@ -102,7 +102,7 @@ each(
   "seed-table",
   ({ladder}) => ladder === "S000",
   ({clusters}, expected) => {
-    const {etcd, apiServer, controller} = inNumbers(() => rungAt(Number(clusters), 0, catalog));
+    const {etcd, apiServer, controller} = evaluateAsNumbers(() => rungAt(Number(clusters), 0, catalog));
     expect({
       etcd_total_vcpu: etcd.totalVcpu,
       etcd_total_ram_gb: etcd.totalMemoryGiB,
@@ -118,7 +118,7 @@ each(
   () => true,
   ({clusters, machines}, expected) => {
     const fleet = {...completeScenario({}, catalog), clusters: Number(clusters), machines: Number(machines)};
-    const {id, byClusters, byMachines, conflict} = tierOf(inNumbers(() => contextOf(fleet, catalog)));
+    const {id, byClusters, byMachines, conflict} = tierOf(evaluateAsNumbers(() => createSizingContext(fleet, catalog)));
     const label = (tier: string) => catalog.tiers.find((row) => row.id === tier)?.label;
     expect({
       tier: label(id),
@@ -162,7 +162,7 @@ each(
     const scenario = completeScenario({edition: factor?.id ?? "none"}, catalog);
     const lines = guideRows(
       {tier: table, position: 0},
-      inNumbers(() => contextOf(scenario, catalog))
+      evaluateAsNumbers(() => createSizingContext(scenario, catalog))
     );
     const perNode = lines.map((line) => line.vcpu.low);
     expect(perNode).toEqual(rows.map((row) => Math.floor(row.vcpuLow * 1.2 + 0.5)));

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {costWith} from "../src/lib/cost/cost.js";
-import {inNumbers} from "../src/lib/model/value.js";
+import {computeCost} from "../src/lib/cost/cost.js";
+import {evaluateAsNumbers} from "../src/lib/model/value.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {bookOfScenario} from "../src/lib/scenario/scenario.js";
@@ -289,7 +289,8 @@ test("object storage on hosts that are there costs what the disk of a machine do
     catalog
   };
   const all = (value: number) => ({low: value, plan: value, high: value});
-  const usd = (line: typeof store) => inNumbers(() => costWith({...found, bill: [line]}, {...pricing})).month.plan;
+  const usd = (line: typeof store) =>
+    evaluateAsNumbers(() => computeCost({...found, bill: [line]}, {...pricing})).month.plan;
   const ofDisks = usd({...machine, storageGB: all(72_100)}) - usd({...machine, storageGB: all(100)});
   expect(usd({...store, objectTB: all(72)})).toBeCloseTo(ofDisks / (machine.instances ?? 1), 1);
 });
@@ -379,7 +380,7 @@ test("any bill costs in a cloud what the tables say", async () => {
         total: {vcpu: line.vcpu, memoryGiB: line.memoryGiB, storageGB: line.storageGB}
       }));
       const changed = {...found, bill: [...machines, {...store, objectTB}], scenario: {...found.scenario, ...terms}};
-      const cost = inNumbers(() => costWith(changed, {book, scenario: changed.scenario, catalog}));
+      const cost = evaluateAsNumbers(() => computeCost(changed, {book, scenario: changed.scenario, catalog}));
       agrees({...changed, cost});
     }),
     {numRuns: tries(100)}
@@ -426,7 +427,7 @@ test("the examples that providers publish come out as published", async () => {
     .filter(({id}) => id === "mc1-etcd" || id === "object-storage")
     .map((line) => (line.id === "mc1-etcd" ? {...line, ...etcd} : {...line, objectTB: all(60)}));
   const pricing = {book: await priceBook("aws"), scenario, catalog};
-  const cost = inNumbers(() => costWith({...found, scenario, bill}, pricing));
+  const cost = evaluateAsNumbers(() => computeCost({...found, scenario, bill}, pricing));
   const month = (id: string) => cost.lines.filter((line) => line.id.startsWith(id)).map((line) => line.month.plan);
   expect(month("mc1-etcd/")).toEqual([560.64, 40, 10]);
   expect(month("object-storage/tier").reduce((sum, usd) => sum + usd, 0)).toBeCloseTo(1_280.55, 10);

@@ -7,7 +7,7 @@ import {fields, type ScenarioInput} from "../lib/scenario/fields.js";
 import {amountBounds, checkField} from "../lib/scenario/parse.js";
 import {formatExact, toThreeDigits} from "../lib/text/format.js";
 import {readNumber} from "../lib/text/numbers.js";
-import {messageOf} from "../lib/text/parse.js";
+import {errorMessage} from "../lib/text/parse.js";
 import {fileButton, fileName, readBytes, save, TABLE_FILES} from "./files.js";
 import {setParameter} from "./kept.js";
 import {listTables} from "./lists.js";
@@ -135,7 +135,7 @@ export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook):
         confirm
       );
     } catch (error) {
-      report(...`${chosen.name}: ${messageOf(error)}`.split("\n"), "No prices were changed.");
+      report(...`${chosen.name}: ${errorMessage(error)}`.split("\n"), "No prices were changed.");
     }
   };
   return html`<div><div class="row"><button type="button" onclick=${take}>Download price book (CSV)</button>

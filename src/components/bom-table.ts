@@ -24,7 +24,7 @@ import {button, type Child, deferred, el, segmentedControl} from "./dom.js";
 import {exportForecastOf} from "./draws.js";
 import {fileName, save} from "./files.js";
 import {type Background, bomOf, type LivePlan} from "./live-plan.js";
-import {number, scrolling} from "./table.js";
+import {explainableNumber, scrolling} from "./table.js";
 
 export interface BomView {
   readonly live: LivePlan;
@@ -196,7 +196,7 @@ function numberCell(
   currency?: Currency
 ): HTMLElement {
   const write = currency ? (amount: number) => formatAmount(amount, currency) : formatNumber;
-  const figure = value === 0 ? "–" : path ? number(value, path, write) : write(value);
+  const figure = value === 0 ? "–" : path ? explainableNumber(value, path, write) : write(value);
   const change = currency ? moneyDelta(value, baseline, currency) : delta(value, baseline);
   return el("td", `figure${column.isOptional ? " optional" : ""}`, figure, change);
 }
@@ -238,7 +238,7 @@ function describeGroup({lines, condition}: BomGroup, by: Grouping): string[] {
 function targetCells({lines, iops, latencyMs}: BomGroup): HTMLElement[] {
   const cell = (key: "iops" | "latencyMs", value: number | undefined, write: (value: number) => string) => {
     const line = lines.find((candidate) => candidate[key] === value);
-    return el("td", "numeric optional", number(value, `bill.${line?.id}.${key}`, write));
+    return el("td", "numeric optional", explainableNumber(value, `bill.${line?.id}.${key}`, write));
   };
   return [cell("iops", iops, formatNumber), cell("latencyMs", latencyMs, (ms) => `≤ ${formatNumber(ms)} ms`)];
 }

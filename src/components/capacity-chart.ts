@@ -11,7 +11,7 @@ import {toSentenceCase} from "../lib/text/sentence-case.js";
 import {chart} from "./chart.js";
 import {el} from "./dom.js";
 import {siteRoot} from "./explain.js";
-import {firstFew} from "./table.js";
+import {collapseAfter} from "./table.js";
 import {today} from "./today.js";
 
 export type CapacityForecast = Pick<Forecast, "enough" | "months" | "shortages" | "actions">;
@@ -183,5 +183,10 @@ export function actionList(actions: readonly Action[], currency: Currency): HTML
       el("small", "", convertAmounts(toSentenceCase(action.why).replace(/\.?$/, "."), currency))
     )
   );
-  return el("div", "", el("ol", {class: "do", "aria-label": "Action plan"}, items), firstFew(items, FIRST_ACTIONS));
+  return el(
+    "div",
+    "",
+    el("ol", {class: "do", "aria-label": "Action plan"}, items),
+    collapseAfter(items, FIRST_ACTIONS)
+  );
 }

@@ -82,7 +82,7 @@ function uncertaintyParameters(): string {
 const SIMULATION_DELAY_MS = 200;
 
 /** Yields `undefined` and then the result of a simulation: `const risk = draws(input, {about: "risk"})`. */
-export function draws<S extends Subject>(
+export function watchSimulation<S extends Subject>(
   input: ScenarioInput,
   question: Question & {readonly about: S},
   uncertainty = ""

@@ -8,7 +8,7 @@ import {fieldNamed, fields} from "../lib/scenario/fields.js";
 import {formatLink, pageParametersOf, withPageParameters} from "../lib/scenario/link.js";
 import {convertAmounts, displayCurrency} from "../lib/text/currency.js";
 import {formatExact, formatQuantity, upperFirst} from "../lib/text/format.js";
-import {messageOf} from "../lib/text/parse.js";
+import {errorMessage} from "../lib/text/parse.js";
 import {fileName, save} from "./files.js";
 
 /** Plans with what explains a path of theirs: pages that show more than a plan have numbers of their own. */
@@ -41,7 +41,7 @@ export function download(
       save(fileName(what, plan.scenario, ending), await make(plan, catalog, link));
       said.textContent = "";
     } catch (error) {
-      said.textContent = `Download failed: ${messageOf(error)}.`;
+      said.textContent = `Download failed: ${errorMessage(error)}.`;
     }
   };
   return html`<span class="download"><button type="button" onclick=${press}>${title}</button>${said}</span>`;

@@ -1,6 +1,6 @@
 import {html} from "htl";
 import type {Scenario} from "../lib/scenario/fields.js";
-import {fileText, isGzip, MOST_FILE_BYTES, sizeProblem} from "../lib/text/files.js";
+import {fileText, isGzip, MAX_FILE_BYTES, sizeProblem} from "../lib/text/files.js";
 
 const REVOKE_MS = 10_000;
 
@@ -53,7 +53,7 @@ export function fileName(what: string, {name, clusters}: Pick<Scenario, "name" |
 }
 
 /** @throws Error that says which size a file may have; a small file can hold a large one */
-export async function readBytes(file: File, most = MOST_FILE_BYTES): Promise<Uint8Array> {
+export async function readBytes(file: File, most = MAX_FILE_BYTES): Promise<Uint8Array> {
   refuse(file.size, most);
   const bytes = new Uint8Array(await file.arrayBuffer());
   if (!isGzip(bytes)) return bytes;

@@ -27,7 +27,7 @@ export function setParameter(name: string, value: string): void {
  * Keeps what a page's own input is set to in the address: `view(kept("b.rate", Inputs.range(…)))`. The name begins with a letter
  * and a dot, as no field of the scenario does (`c.`, `d.`, `g.`, `p.`, `u.` and `w.` are taken); pages with the same name share what is set.
  */
-export function kept<Kept extends Input>(name: string, input: Kept): Kept {
+export function syncWithUrl<Kept extends Input>(name: string, input: Kept): Kept {
   const initial = input.value;
   const given = new URLSearchParams(location.search).get(name);
   if (given !== null) input.value = typed(given, initial);

@@ -4,7 +4,7 @@ import type {ListTables} from "../lib/lists/list.js";
 import type {ListKey} from "../lib/lists/lists.js";
 import {fields} from "../lib/scenario/fields.js";
 import {upperFirst} from "../lib/text/format.js";
-import {messageOf} from "../lib/text/parse.js";
+import {errorMessage} from "../lib/text/parse.js";
 import {fileButton, readBytes, TABLE_FILES} from "./files.js";
 import type {ApplyChanges, FieldInput} from "./inputs.js";
 
@@ -27,7 +27,9 @@ export function withListFile(key: ListKey, text: string, input: FieldInput, appl
         html`<p class="aside">${[`Imported ${chosen.name}`, ...read.notes.map(upperFirst)].join(". ")}.</p>`
       );
     } catch (error) {
-      said.replaceChildren(html`<p class="message">${chosen.name}: ${messageOf(error)}. No settings were changed.</p>`);
+      said.replaceChildren(
+        html`<p class="message">${chosen.name}: ${errorMessage(error)}. No settings were changed.</p>`
+      );
     }
   };
   const show: FieldInput["show"] = (context) => {

@@ -8,7 +8,7 @@
 
 import {type AddedPurchase, type Bom, buildBom} from "../lib/bom/bom.js";
 import type {Catalog} from "../lib/catalog/tables.js";
-import {once} from "../lib/model/once.js";
+import {memoize} from "../lib/model/once.js";
 import {type Plan, plan} from "../lib/plan/plan.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {type Currency, displayCurrency} from "../lib/text/currency.js";
@@ -23,13 +23,13 @@ export interface LivePlan {
   readonly currency: Currency;
 }
 
-export const planLive = once(async (tables: Catalog, input: ScenarioInput): Promise<LivePlan> => {
+export const planLive = memoize(async (tables: Catalog, input: ScenarioInput): Promise<LivePlan> => {
   const catalog = await withPrices(tables, input);
   return {input, plan: plan(input, catalog), catalog, currency: displayCurrency(input)};
 });
 
 /** Returns the BOM of a plan. Pass the current plan's currency for a baseline, so that the two can be compared. */
-export const bomOf = once(
+export const bomOf = memoize(
   (live: LivePlan, currency: Currency, addedPurchase?: AddedPurchase): Bom =>
     buildBom(live.plan, {currency, addedPurchase}),
   (live, {code, rate}, addedPurchase) => [live, code, rate, addedPurchase]

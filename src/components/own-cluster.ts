@@ -8,7 +8,7 @@ import {formatLink, parseLink} from "../lib/scenario/link.js";
 import {scaleTierPresets} from "../lib/scenario/scale-tiers.js";
 import {listed} from "../lib/text/fill.js";
 import {formatCount, formatList} from "../lib/text/format.js";
-import {messageOf} from "../lib/text/parse.js";
+import {errorMessage} from "../lib/text/parse.js";
 import type {TextFile} from "../lib/verify/looks.js";
 import {kindOf, readMeasurements} from "../lib/verify/measurements.js";
 import {MOST_LIST_BYTES} from "../lib/verify/objects.js";
@@ -87,7 +87,7 @@ export function ownCluster(tables: VerifyTables, catalog: Catalog) {
       const isFirst = !files.length && added.some((file) => kindOf(file) === "looks");
       if (added.length) put([...(isFirst ? openPlan(catalog) : []), ...kept, ...added]);
     } catch (error) {
-      said.textContent = `${messageOf(error)}. Previously loaded files are still in use.`;
+      said.textContent = `${errorMessage(error)}. Previously loaded files are still in use.`;
     }
     input.value = "";
   }

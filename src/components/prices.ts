@@ -1,7 +1,7 @@
 import {FileAttachment} from "observablehq:stdlib";
 import type {PriceBook, PriceBookId} from "../lib/catalog/price-books.js";
 import type {Catalog} from "../lib/catalog/tables.js";
-import {once} from "../lib/model/once.js";
+import {memoize} from "../lib/model/once.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {bookOfScenario} from "../lib/scenario/scenario.js";
 import {savedBook} from "./storage.js";
@@ -15,7 +15,7 @@ export const priceFiles = {
   oci: FileAttachment("../data/prices/oci.json")
 };
 
-export const priceBook = once((id: PriceBookId): Promise<PriceBook> => priceFiles[id].json());
+export const priceBook = memoize((id: PriceBookId): Promise<PriceBook> => priceFiles[id].json());
 
 /** The tables with the price book of a scenario, shipped or one's own; the same object until the book changes. */
 export function withPrices(tables: Catalog, input: ScenarioInput): Promise<Catalog> {
@@ -23,7 +23,7 @@ export function withPrices(tables: Catalog, input: ScenarioInput): Promise<Catal
   return load(tables, bookOfScenario(input), text && (input.ownBook ?? ""), text);
 }
 
-const load = once(async (tables: Catalog, id: PriceBookId, name: string, text: string): Promise<Catalog> => {
+const load = memoize(async (tables: Catalog, id: PriceBookId, name: string, text: string): Promise<Catalog> => {
   const book = await priceBook(id);
   if (!text) return {...tables, prices: book};
   const {withOwnBook} = await import("../lib/cost/own-prices.js");

@@ -4,7 +4,7 @@ import {html} from "htl";
 import {dateText} from "../lib/growth/dates.js";
 import {type RoomRow, roomCells} from "../lib/growth/room.js";
 import type {Plan} from "../lib/plan/plan.js";
-import {number, table} from "./table.js";
+import {explainableNumber, table} from "./table.js";
 
 /** How far a meter goes, as a multiple of what is full. */
 const METER = 1.7;
@@ -26,7 +26,7 @@ export function roomTable(rows: readonly RoomRow[], until?: string, limits: Plan
       Resource: html`${row.name} <small>${row.note}</small>`,
       " ": html`<span class="meter" aria-hidden="true" style=${{"--full": full}}><i class="later" style=${{width: part(row.later ?? 0, row.capacity)}}></i><i style=${{width: part(row.used, row.capacity)}}></i></span>`,
       "Current usage": isExplained
-        ? html`<span>${number(row.used, `limits.${row.id}.demand`, () => used)} of ${number(row.capacity, `limits.${row.id}.usable`, () => capacity)}</span>`
+        ? html`<span>${explainableNumber(row.used, `limits.${row.id}.demand`, () => used)} of ${explainableNumber(row.capacity, `limits.${row.id}.usable`, () => capacity)}</span>`
         : now,
       ...(until && {[dateText(until)]: html`<span>${later}</span>`}),
       "Runs out at": html`<b class=${ends && "soon"}>${enough}</b> <small>${ends}</small>`

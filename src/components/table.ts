@@ -1,10 +1,14 @@
 import {html} from "htl";
 import type {Range} from "../lib/model/estimates.js";
-import {type Columns, cellOf, headed, isRange} from "../lib/text/columns.js";
+import {type Columns, cellOf, columnsByHeading, isRange} from "../lib/text/columns.js";
 import {formatNumber} from "../lib/text/format.js";
 
 /** A number that explains itself on a click; `path` names it in the plan: "totals.vcpu.plan". */
-export function number(value: number | null | undefined, path: string, write = formatNumber): HTMLElement | string {
+export function explainableNumber(
+  value: number | null | undefined,
+  path: string,
+  write = formatNumber
+): HTMLElement | string {
   if (value == null) return "–";
   const button = document.createElement("button");
   button.type = "button";
@@ -16,8 +20,8 @@ export function number(value: number | null | undefined, path: string, write = f
 }
 
 /** The planned figure of a range; `path` names the range: "totals.vcpu". */
-export const planned = (range: Range | undefined, path: string, write?: (value: number) => string) =>
-  number(range?.plan, `${path}.plan`, write);
+export const explainableRange = (range: Range | undefined, path: string, write?: (value: number) => string) =>
+  explainableNumber(range?.plan, `${path}.plan`, write);
 
 export const wholeUsd = (usd: number) => formatNumber(Math.round(usd));
 
@@ -26,13 +30,13 @@ type Row = Readonly<Record<string, Cell>>;
 
 /** A row of `table()` by the list of columns that its files are made of too; a range of nothing is a dash. */
 export function cellsOf<Of>(columns: Columns<Of>, row: Of): Row {
-  const cells = Object.entries(headed(columns, "title")).map(([title, column]) => {
+  const cells = Object.entries(columnsByHeading(columns, "title")).map(([title, column]) => {
     const {path, write = formatNumber} = column;
     const value = column(row);
     const cell = cellOf(value);
     if (!path) return [title, typeof cell === "number" ? write(cell) : String(cell ?? "")];
     const shown = typeof cell === "number" && (cell || !isRange(value)) ? cell : null;
-    return [title, number(shown, isRange(value) ? `${path(row)}.plan` : path(row), write)];
+    return [title, explainableNumber(shown, isRange(value) ? `${path(row)}.plan` : path(row), write)];
   });
   return Object.fromEntries(cells);
 }
@@ -87,7 +91,7 @@ export function table(
   if (total) made.createTFoot().append(...totals.map((row) => line(row)));
   made.style.setProperty("--columns", String(columns.length));
   return scrolling(
-    html`<div class=${columns.length > 2 ? "table stacks" : "table"} role="region" aria-label=${caption} id=${id ?? false}>${made}${firstFew(lines, few)}</div>`
+    html`<div class=${columns.length > 2 ? "table stacks" : "table"} role="region" aria-label=${caption} id=${id ?? false}>${made}${collapseAfter(lines, few)}</div>`
   );
 }
 
@@ -105,7 +109,7 @@ export function scrolling(box: HTMLElement): HTMLElement {
 }
 
 /** Hides all but the first few of many, until somebody presses the button that it returns, or an address names one. */
-export function firstFew(items: readonly HTMLElement[], few: number): HTMLElement | string {
+export function collapseAfter(items: readonly HTMLElement[], few: number): HTMLElement | string {
   const later = items.length > few + 2 ? items.slice(few) : [];
   if (!later.length) return "";
   const press = () => {

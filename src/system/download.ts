@@ -1,4 +1,4 @@
-import {messageOf} from "../lib/text/parse.js";
+import {errorMessage} from "../lib/text/parse.js";
 
 export interface DownloadOptions {
   /** How long a server may say nothing, in ms. */
@@ -68,7 +68,7 @@ async function again<T>(url: URL, options: DownloadOptions, attempt: () => Promi
     try {
       return await attempt();
     } catch (error) {
-      const problem = `${url.origin}${url.pathname} ${messageOf(error)}`;
+      const problem = `${url.origin}${url.pathname} ${errorMessage(error)}`;
       if (!(error instanceof PassingError)) throw new Error(problem);
       if (made >= retries) throw new Error(`${problem} (${made + 1} attempts)`);
       const pause = Math.min(MOST_PAUSE_MS, error.pauseMs ?? pauseMs * 2 ** made);

@@ -1,8 +1,8 @@
 import {closeSync, fstatSync, openSync, readSync} from "node:fs";
 import {gunzipSync} from "node:zlib";
 import type {FileTable} from "../lib/text/files.js";
-import {fileText, isGzip, MOST_FILE_BYTES, sizeProblem} from "../lib/text/files.js";
-import {messageOf} from "../lib/text/parse.js";
+import {fileText, isGzip, MAX_FILE_BYTES, sizeProblem} from "../lib/text/files.js";
+import {errorMessage} from "../lib/text/parse.js";
 import {fileTable} from "../lib/text/table-file.js";
 import type {TableForm} from "../lib/text/tables.js";
 import {fileFailure} from "./file-failure.js";
@@ -16,7 +16,7 @@ const part = Buffer.allocUnsafe(1_000_000);
  *
  * @throws Error with one line of what is in the way
  */
-export function readFile(path: string, most = MOST_FILE_BYTES): string {
+export function readFile(path: string, most = MAX_FILE_BYTES): string {
   return fileText(contentOf(path, most));
 }
 
@@ -26,7 +26,7 @@ export function readFile(path: string, most = MOST_FILE_BYTES): string {
  * @throws Error with one line of what is in the way
  */
 export async function readTableFile(path: string, form: TableForm): Promise<FileTable> {
-  return fileTable(contentOf(path, MOST_FILE_BYTES), form);
+  return fileTable(contentOf(path, MAX_FILE_BYTES), form);
 }
 
 function contentOf(path: string, most: number): Buffer {
@@ -87,7 +87,7 @@ function unpacked(bytes: Buffer, most: number): Buffer {
     return gunzipSync(bytes, {maxOutputLength: most});
   } catch (error) {
     if (error instanceof RangeError) refuse(Number.POSITIVE_INFINITY, most);
-    throw new Error(`cannot be decompressed: ${messageOf(error)}`);
+    throw new Error(`cannot be decompressed: ${errorMessage(error)}`);
   }
 }
 

@@ -1,6 +1,6 @@
 import {type Dirent, existsSync, readdirSync} from "node:fs";
 import {join} from "node:path";
-import {messageOf} from "../lib/text/parse.js";
+import {errorMessage} from "../lib/text/parse.js";
 import {fileFailure} from "./file-failure.js";
 import {readFile} from "./read-file.js";
 
@@ -16,7 +16,7 @@ export function readFolder(directory: string): ReadonlyMap<string, string> {
       try {
         return [path, readFile(join(directory, path))];
       } catch (error) {
-        throw new Error(`${path} ${messageOf(error)}`);
+        throw new Error(`${path} ${errorMessage(error)}`);
       }
     })
   );
@@ -28,7 +28,7 @@ export function readFileIfPresent(directory: string, path: string): string | und
   try {
     return existsSync(file) ? readFile(file) : undefined;
   } catch (error) {
-    throw new Error(`${path} ${messageOf(error)}`);
+    throw new Error(`${path} ${errorMessage(error)}`);
   }
 }
 

@@ -6,7 +6,7 @@ import {type Laboratory, startLaboratory} from "../../scripts/laboratory/cluster
 import {openWorkspace, waitUntil} from "../../scripts/laboratory/processes.js";
 import {availabilityOf, createClusters, installClusterClass} from "../../scripts/laboratory/workload-clusters.js";
 import type {Mend} from "../../src/lib/operations/own-cluster.js";
-import {largestManaged, plan} from "../../src/lib/plan/plan.js";
+import {largestClusterDemand, plan} from "../../src/lib/plan/plan.js";
 import {readCluster, scenarioOf} from "../../src/lib/verify/cluster.js";
 import {headroom} from "../headroom.js";
 import {catalog, verify} from "../library.js";
@@ -94,7 +94,7 @@ test.skipIf(inject("leftOut"))("headroom-cluster.sh tells the fleet and the node
 
 test.skipIf(inject("leftOut"))("a plan from the file has the demand that was measured", () => {
   const own = readCluster(text);
-  const demand = largestManaged(plan(scenarioOf(own, verify().queries, catalog), catalog));
+  const demand = largestClusterDemand(plan(scenarioOf(own, verify().queries, catalog), catalog));
   const memory = own.answers.get("api-memory");
   const measured = memory && "samples" in memory ? (memory.samples[0]?.value ?? 0) / 1e9 : 0;
   expect(measured).toBeGreaterThan(0.1);

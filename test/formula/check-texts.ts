@@ -1,13 +1,13 @@
 import {type Explanation, ruleOf} from "../../src/lib/model/explanation.js";
-import type {Rule} from "../../src/lib/model/formula.js";
-import {type Formula, openTerm, readFormula} from "./grammar.js";
+import type {Formula} from "../../src/lib/model/formula.js";
+import {openTerm, type ParsedFormula, readFormula} from "./grammar.js";
 import {hull, type Interval, point} from "./interval.js";
 
 /** What is found of the texts of explanations. */
 export interface Findings {
   /** Texts that say something else than the number, one for each way of writing it. */
   readonly lies: string[];
-  readonly rules: Set<Rule>;
+  readonly rules: Set<Formula>;
   readonly remarks: Set<string>;
   /** Different texts that were worked out. */
   texts: number;
@@ -70,10 +70,10 @@ export function isExplanation(value: unknown): value is Explanation {
   return typeof value === "object" && value !== null && "label" in value && "value" in value && "unit" in value;
 }
 
-const templates = new WeakMap<Rule, Map<number, string>>();
+const templates = new WeakMap<Formula, Map<number, string>>();
 
 /** The text of a rule with its terms left open. */
-function templateOf(rule: Rule, count: number): string {
+function templateOf(rule: Formula, count: number): string {
   const known = templates.get(rule) ?? new Map<number, string>();
   templates.set(rule, known);
   const template = known.get(count) ?? rule.write(...Array.from({length: count}, (_, index) => openTerm(index)));
@@ -89,9 +89,9 @@ function isNewlyWritten(text: string): boolean {
   return !written.has(form) && Boolean(written.add(form));
 }
 
-const formulas = new Map<string, Formula>();
+const formulas = new Map<string, ParsedFormula>();
 
-function formulaOf(template: string): Formula {
+function formulaOf(template: string): ParsedFormula {
   const formula = formulas.get(template) ?? readFormula(template);
   formulas.set(template, formula);
   return formula;
@@ -100,7 +100,7 @@ function formulaOf(template: string): Formula {
 const filled = (template: string, terms: readonly string[]) =>
   template.replace(/\bt(\d+)\b/g, (_, index) => terms[Number(index)] ?? "");
 
-function liesOf(explanation: Explanation, rule: Rule, template: string, findings: Findings): string[] {
+function liesOf(explanation: Explanation, rule: Formula, template: string, findings: Findings): string[] {
   const {formula, substituted = "", terms = []} = explanation;
   // terms of one name are told apart by their places
   const areAlike = terms.length > 1 && terms.every(({label, place}) => place && label === terms[0]?.label);

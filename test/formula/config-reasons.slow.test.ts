@@ -31,9 +31,9 @@ const proseFormulas: readonly (readonly [RegExp, string])[] = [
   ]
 ];
 
-/** Returns the formulas of a reason: the one after "Formula:", and those that its prose describes. */
+/** Returns the formulas of a reason: the one after "ParsedFormula:", and those that its prose describes. */
 function formulasOf({why}: ConfigValue): string[] {
-  const [, written] = /Formula: (.+?)(?:\. |$)/.exec(why) ?? [];
+  const [, written] = /ParsedFormula: (.+?)(?:\. |$)/.exec(why) ?? [];
   const described = proseFormulas.flatMap(
     ([pattern, formula]) => pattern.exec(why)?.[0].replace(pattern, formula) ?? []
   );

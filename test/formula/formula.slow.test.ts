@@ -4,13 +4,13 @@ import {priceBooks} from "../../src/lib/catalog/price-books.js";
 import {quantityInTier} from "../../src/lib/cost/pricing.js";
 import {failureRow} from "../../src/lib/failure/failure.js";
 import {lossesOf} from "../../src/lib/failure/losses.js";
-import {explainGrowth, growthOf} from "../../src/lib/growth/growth.js";
+import {explainGrowth, forecastGrowth} from "../../src/lib/growth/growth.js";
 import {layoutFigures} from "../../src/lib/layout/layouts.js";
 import {explaining} from "../../src/lib/model/explanation.js";
-import type {Rule} from "../../src/lib/model/formula.js";
+import type {Formula} from "../../src/lib/model/formula.js";
 import {figure, fromScenario} from "../../src/lib/model/value.js";
 import {explain} from "../../src/lib/plan/explain.js";
-import {plan, planWith} from "../../src/lib/plan/plan.js";
+import {buildPlan, plan} from "../../src/lib/plan/plan.js";
 import {rolloutWith} from "../../src/lib/rollout/rollout.js";
 import {bases, type ScenarioInput} from "../../src/lib/scenario/fields.js";
 import {presets} from "../../src/lib/scenario/scenario.js";
@@ -33,7 +33,7 @@ const books = Object.fromEntries(
   await Promise.all(priceBooks.map(async (id) => [id, await pricedCatalog(id)] as const))
 );
 const catalogOf = ({priceBook = "onprem"}: ScenarioInput) => books[priceBook] ?? catalog;
-const explained = (input: ScenarioInput) => explaining(() => planWith(input, catalogOf(input)));
+const explained = (input: ScenarioInput) => explaining(() => buildPlan(input, catalogOf(input)));
 
 test("the text of every number of the presets gives that number, whatever basis and price book", () => {
   for (const priceBook of priceBooks)
@@ -71,7 +71,7 @@ test("the text of every part of a price with tiers gives that part", async () =>
   );
   const regions = ["us-east-1", "eu-west-1"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}));
   const input = {clusters: 1_800, machines: 45_000, priceBook: "aws", regions} as const;
-  check(explaining(() => planWith(input, {...catalog, prices: {...book, services}})));
+  check(explaining(() => buildPlan(input, {...catalog, prices: {...book, services}})));
   expect(findings.rules).toContain(quantityInTier);
   expect(findings.lies).toEqual([]);
 });
@@ -79,14 +79,14 @@ test("the text of every part of a price with tiers gives that part", async () =>
 test("the text of every number of rollouts and layouts gives that number", () => {
   const hosted = {clusters: 90, controlPlaneMachines: 0, hostedControlPlanes: "kamaji", provider: "metal3"} as const;
   for (const input of [...presets.map(({input}) => input), hosted, ...fc.sample(scenario, {numRuns: 20, seed})]) {
-    const planned = explaining(() => planWith(input, catalog));
+    const planned = explaining(() => buildPlan(input, catalog));
     check(explaining(() => rolloutWith(planned, catalog)));
     check(explaining(() => layoutFigures(planned, catalog)));
   }
   const regions = ["us-east-1", "us-west-2"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}));
   for (const layout of ["multi", "regional", "hierarchical"] as const) {
     const planned = explaining(() =>
-      planWith({clusters: 1_300, regions, layout, residency: ["us-east-1"]}, withPlaces)
+      buildPlan({clusters: 1_300, regions, layout, residency: ["us-east-1"]}, withPlaces)
     );
     check(explaining(() => layoutFigures(planned, withPlaces)));
     for (const loss of explaining(() => lossesOf(planned, withPlaces)))
@@ -121,13 +121,13 @@ test("the text of every sum, stated total and capacity that explain() adds gives
   const sums = ["bill.role=platform.total.vcpu.plan", "cost.byLine.role=platform.month.plan", `${alike}.month.plan`];
   for (const path of [...sums, `${alike}.quantity.plan`, "with:basis=demand.totals.vcpu.plan"])
     check(explain(priced, books.aws ?? catalog, path));
-  const {months} = growthOf({clusters: 300, horizon: 12, clustersPercent: 50}, catalog, "2026-11-22");
+  const {months} = forecastGrowth({clusters: 300, horizon: 12, clustersPercent: 50}, catalog, "2026-11-22");
   check(explainGrowth(months, planned, catalog, "growth.12.totals.nodes.plan"));
   expect(findings.lies).toEqual([]);
 });
 
 test("a text that gives another number, or calls a formula prose, is found", () => {
-  const liesOf = (rule: Omit<Rule, "names">) => {
+  const liesOf = (rule: Omit<Formula, "names">) => {
     const found = nothingFound();
     const half = explaining(() => {
       const terms = [7, 2].map((value) => fromScenario("clusters", "Clusters", "", value));

@@ -2,7 +2,7 @@ import jsep from "jsep";
 import {functions, hull, type Interval, operators, point} from "./interval.js";
 
 /** What a text says, to be worked out with the intervals of terms that are left open in it. */
-export interface Formula {
+export interface ParsedFormula {
   readonly evaluate: (terms?: readonly Interval[]) => Interval;
   /** Words behind the formula that no number follows from. */
   readonly remark: string;
@@ -62,7 +62,7 @@ export const sixDigits: Numbers = (value, digits) => {
  * @param numbers what its numbers stand for: themselves, unless given
  * @throws Error where the text is no formula
  */
-export function readFormula(text: string, numbers: Numbers = point): Formula {
+export function readFormula(text: string, numbers: Numbers = point): ParsedFormula {
   const [formula, ...words] = splitAtCommas(text).flatMap((part) => part.split(/ (?=so that )/));
   const ending = endings[words[0] ?? ""];
   const [, count] = /… \((\d+) terms\)$/.exec(formula ?? "") ?? [];

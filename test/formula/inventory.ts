@@ -1,13 +1,13 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {fileURLToPath} from "node:url";
-import type {Rule} from "../../src/lib/model/formula.js";
+import type {Formula} from "../../src/lib/model/formula.js";
 
 /** A rule that gives its number by code of its own, as the sources declare it. */
 export interface Declared {
   /** The file below src/lib and the name in it: "model/rules.ts largest". */
   readonly name: string;
   /** The rule, or one that its function makes. */
-  readonly rule: Rule;
+  readonly rule: Formula;
   readonly isMade: boolean;
 }
 
@@ -39,21 +39,21 @@ async function rulesIn(file: string): Promise<Declared[]> {
   });
 }
 
-function ruleFrom(value: unknown, name: string): Rule {
+function ruleFrom(value: unknown, name: string): Formula {
   const made: unknown = typeof value === "function" ? value(1, 1, {above: 0, upTo: null}) : value;
   if (isRule(made)) return made;
   throw new Error(`${name}: is not exported, so that no test can know it`);
 }
 
-function isRule(value: unknown): value is Rule {
+function isRule(value: unknown): value is Formula {
   return typeof value === "object" && value !== null && "names" in value && "write" in value && "apply" in value;
 }
 
 /** The code of a rule: those that one function makes have it in common. */
-export const codeOf = ({write, apply}: Rule) => `${write} ${apply}`;
+export const codeOf = ({write, apply}: Formula) => `${write} ${apply}`;
 
 /** Finds the declaration of a rule that was met. */
-export function declarationFinder(declared: readonly Declared[]): (rule: Rule) => Declared | undefined {
+export function declarationFinder(declared: readonly Declared[]): (rule: Formula) => Declared | undefined {
   const constants = new Map(declared.filter(({isMade}) => !isMade).map((each) => [each.rule, each]));
   const made = new Map(declared.filter(({isMade}) => isMade).map((each) => [codeOf(each.rule), each]));
   return (rule) => constants.get(rule) ?? made.get(codeOf(rule));

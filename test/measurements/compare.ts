@@ -1,5 +1,5 @@
 import type {Catalog} from "../../src/lib/catalog/tables.js";
-import {fill} from "../../src/lib/text/fill.js";
+import {renderMessage} from "../../src/lib/text/fill.js";
 import type {Evidence} from "../../src/lib/verify/evidence.js";
 import {ownCapi} from "./cluster-api.js";
 import {known, type Measured} from "./measured.js";
@@ -22,7 +22,7 @@ export function compare(catalog: Catalog, reference: Reference) {
       const evidence: Evidence = {
         id,
         system: words.system,
-        what: fill(words.what, fillings),
+        what: renderMessage(words.what, fillings),
         at,
         measured,
         unit: own.unit ?? words.unit,
@@ -34,7 +34,7 @@ export function compare(catalog: Catalog, reference: Reference) {
         checks: fitted.length ? "fitted" : shown ? "shown" : "checked",
         source,
         section,
-        note: fill(words.note, fillings)
+        note: renderMessage(words.note, fillings)
       };
       return {...evidence, rows, fitted};
     });

@@ -1,11 +1,11 @@
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {Manager} from "../../src/lib/catalog/vocabulary.js";
 import {certain, type Estimate, eachLevel} from "../../src/lib/model/estimates.js";
-import type {Rule} from "../../src/lib/model/formula.js";
+import type {Formula} from "../../src/lib/model/formula.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
 import {constantRowOf} from "../../src/lib/sizing/context.js";
 import type {Demand} from "../../src/lib/sizing/demand.js";
-import type {Fillings} from "../../src/lib/text/fill.js";
+import type {MessageParams} from "../../src/lib/text/fill.js";
 import type {Reference} from "./tables.js";
 
 /** A figure of a system, and what the model says of it. */
@@ -23,7 +23,7 @@ export interface Measured {
   /** Where the row says it, and not its words. */
   readonly unit?: string;
   readonly shown?: boolean;
-  readonly fillings?: Fillings;
+  readonly fillings?: MessageParams;
 }
 
 export function constant(id: string, catalog: Catalog): Estimate {
@@ -32,7 +32,7 @@ export function constant(id: string, catalog: Catalog): Estimate {
 }
 
 /** A rule of the demand model at each level; plain numbers are the same at all of them. */
-export function predict(rule: Rule, ...terms: (Estimate | number)[]): Estimate {
+export function predict(rule: Formula, ...terms: (Estimate | number)[]): Estimate {
   const estimates = terms.map((term) => (typeof term === "number" ? certain(term) : term));
   return eachLevel((level) => rule.apply(...estimates.map((term) => term[level])));
 }

@@ -6,11 +6,11 @@ import {roleName} from "../../lib/catalog/vocabulary.js";
 import {billColumns} from "../../lib/export/bill.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {foldBill} from "../../lib/plan/roll-up.js";
-import {picked} from "../../lib/text/columns.js";
+import {pickColumns} from "../../lib/text/columns.js";
 import {formatList, formatShort} from "../../lib/text/format.js";
 import {chart, nameAxis, nameRows} from "../chart.js";
 import {deferred, el} from "../dom.js";
-import {cellsOf, number, planned, table} from "../table.js";
+import {cellsOf, explainableNumber, explainableRange, table} from "../table.js";
 
 const categoryNames = {
   "control-plane": "Control plane",
@@ -54,14 +54,14 @@ function componentTable({platform}: Plan): HTMLElement {
   const rows = (platform?.parts ?? []).map(({id, name, group, vcpu, memoryGiB}) => ({
     Component: name,
     Category: categoryNames[group],
-    vCPU: planned(vcpu, `platform.parts.${id}.vcpu`, formatShort),
-    "RAM (GiB)": planned(memoryGiB.plan ? memoryGiB : undefined, `platform.parts.${id}.memoryGiB`, formatShort)
+    vCPU: explainableRange(vcpu, `platform.parts.${id}.vcpu`, formatShort),
+    "RAM (GiB)": explainableRange(memoryGiB.plan ? memoryGiB : undefined, `platform.parts.${id}.memoryGiB`, formatShort)
   }));
   return table("Estimated vCPU and RAM per component, totaled across all management clusters", rows, {few: 6});
 }
 
 export function requirementsTable(plan: Plan): HTMLElement {
-  const columns = picked(
+  const columns = pickColumns(
     billColumns(plan),
     "component region nodes vcpu_per_unit memory_gib_per_unit vcpu_total memory_gib_total buy disk_of_each"
   );
@@ -70,8 +70,8 @@ export function requirementsTable(plan: Plan): HTMLElement {
     .map((row) => ({...cellsOf(columns, row), Component: roleName(row.line.role)}));
   const total = {
     Component: "Total",
-    [columns.vcpu_total?.title ?? ""]: planned(plan.totals.vcpu, "totals.vcpu"),
-    [columns.memory_gib_total?.title ?? ""]: planned(plan.totals.memoryGiB, "totals.memoryGiB")
+    [columns.vcpu_total?.title ?? ""]: explainableRange(plan.totals.vcpu, "totals.vcpu"),
+    [columns.memory_gib_total?.title ?? ""]: explainableRange(plan.totals.memoryGiB, "totals.memoryGiB")
   };
   return deferred(
     table("Today's requirements per component, before they are rounded up to the VM sizes in the BOM", rows, {total})
@@ -81,7 +81,7 @@ export function requirementsTable(plan: Plan): HTMLElement {
 export function regionTable({management}: Plan): HTMLElement {
   const rows = management.regions.map((region, index) => {
     const figure = (key: "managementClusters" | "workloadClusters" | "machines") =>
-      number(region[key], `management.regions.${index}.${key}`);
+      explainableNumber(region[key], `management.regions.${index}.${key}`);
     return {
       Region: region.name,
       "Management clusters": figure("managementClusters"),

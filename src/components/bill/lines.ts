@@ -2,7 +2,7 @@
 
 import {explainWithBom} from "../../lib/bom/explain.js";
 import {guessedPrices} from "../../lib/cost/notices.js";
-import {ownHostsOf, ownHostsWords} from "../../lib/cost/own-hosts.js";
+import {checkExistingHostFit, ownHostsWords} from "../../lib/cost/own-hosts.js";
 import {convertAmounts} from "../../lib/text/currency.js";
 import {bomFootnote, bomTable, groupingNames} from "../bom-table.js";
 import {el, segmentedControl} from "../dom.js";
@@ -27,7 +27,7 @@ export function bomLines(shown: ShownBom): HTMLElement {
   const {plan, catalog, currency} = view.live;
   show(plan, catalog, PLAN_NAME, explainWithBom);
 
-  const existingHosts = ownHostsOf(plan, catalog);
+  const existingHosts = checkExistingHostFit(plan, catalog);
   const notes = [
     scope === "reserve" && "Monthly costs apply once the fleet has grown to this size.",
     scope === "reserve" && "The other downloads and the sections below describe today's fleet.",

@@ -2,7 +2,7 @@
 
 import type {Grouping} from "../../lib/bom/groups.js";
 import {withServer} from "../../lib/cost/servers.js";
-import {once} from "../../lib/model/once.js";
+import {memoize} from "../../lib/model/once.js";
 import {plan} from "../../lib/plan/plan.js";
 import type {Forecast} from "../../lib/risk/overview.js";
 import type {BomView} from "../bom-table.js";
@@ -69,7 +69,7 @@ export function selectBom(view: BomView, {scope, grouping}: Selection): ShownBom
  * Plans the fleet that the first order covers. The result keeps the forecast, with an added purchase for any servers of
  * the first order that this fleet does not use, so that the upfront cost is the same in both scopes.
  */
-export const planReserved = once((forecast: Background<Forecast>): Background<Forecast> => {
+export const planReserved = memoize((forecast: Background<Forecast>): Background<Forecast> => {
   const {reservedFor, money} = forecast.value;
   if (!reservedFor) return forecast;
 

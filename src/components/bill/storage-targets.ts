@@ -10,7 +10,7 @@ import {type Target, targetPath, targetValue} from "../../lib/sizing/targets.js"
 import {formatNumber} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {number, table} from "../table.js";
+import {explainableNumber, table} from "../table.js";
 
 const atMost = (ms: number) => `≤ ${formatNumber(ms)} ms`;
 
@@ -46,10 +46,10 @@ export function diskTable({plan, catalog}: LivePlan): HTMLElement {
   const rows = disks.map(({line, name, tier, count, sizeGiB}) => ({
     Tier: el("span", "", tier && el("i", `swatch tier-${tier}`), name),
     Disks: count,
-    "Size (GiB)": number(sizeGiB, diskSizePath(line.id)),
+    "Size (GiB)": explainableNumber(sizeGiB, diskSizePath(line.id)),
     Type: line.storageClass || "Any",
-    "Min. IOPS": number(line.iops, `bill.${line.id}.iops`),
-    "p99 write latency": number(line.latencyMs, `bill.${line.id}.latencyMs`, atMost),
+    "Min. IOPS": explainableNumber(line.iops, `bill.${line.id}.iops`),
+    "p99 write latency": explainableNumber(line.latencyMs, `bill.${line.id}.latencyMs`, atMost),
     [`NKP scaling guide (${guideTier})`]: line.hostsEtcd ? guideCell(guide) : "–"
   }));
 
@@ -73,9 +73,9 @@ function guideCell({iops, latency}: GuideDiskTargets): HTMLElement {
   return el(
     "span",
     "",
-    number(iops?.value, guideTargetPath("iops"), (value) => `${formatNumber(value)} IOPS`),
+    explainableNumber(iops?.value, guideTargetPath("iops"), (value) => `${formatNumber(value)} IOPS`),
     ", ",
-    number(latency?.value, guideTargetPath("latency"), atMost)
+    explainableNumber(latency?.value, guideTargetPath("latency"), atMost)
   );
 }
 
@@ -84,7 +84,8 @@ export function etcdSettingsTable({plan, catalog}: LivePlan): HTMLElement {
     const {metric, role, value, unit, reason} = target;
     return {
       Setting: metric.startsWith("write-") ? `${metricLabels[metric]}: ${roleName(role)}` : metricLabels[metric],
-      Value: typeof value === "string" ? value : el("span", "", number(value, targetPath(target)), ` ${unit}`),
+      Value:
+        typeof value === "string" ? value : el("span", "", explainableNumber(value, targetPath(target)), ` ${unit}`),
       Sources: listSources(target, catalog),
       Rationale: metric === "quota-alarm" ? target.alternatives[0]?.printed : reason
     };

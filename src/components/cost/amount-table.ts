@@ -2,7 +2,7 @@
 
 import {type Currency, formatAmount} from "../../lib/text/currency.js";
 import {type Child, el} from "../dom.js";
-import {firstFew, scrolling} from "../table.js";
+import {collapseAfter, scrolling} from "../table.js";
 
 export interface AmountRow {
   readonly label: Child;
@@ -41,7 +41,7 @@ export function amountTable(
     footer.length > 0 && el("tfoot", "", footer.map(render))
   );
   const attributes = {class: "table amount-table", role: "region", "aria-label": name};
-  return scrolling(el("div", attributes, table, firstFew(body, FIRST_ROWS)));
+  return scrolling(el("div", attributes, table, collapseAfter(body, FIRST_ROWS)));
 }
 
 /** Formats an amount that is already in the currency, or a dash if it rounds to zero. */

@@ -4,9 +4,9 @@ import {max} from "d3-array";
 import {ADDED_PURCHASE_ID, type CostKey, costKeys} from "../../lib/bom/bom.js";
 import {type BomGroup, type BomTotals, groupBom, sumLines} from "../../lib/bom/groups.js";
 import {FLEET, inWholeUsd} from "../../lib/cost/cost.js";
-import {ownHostsOf, ownHostsWords} from "../../lib/cost/own-hosts.js";
+import {checkExistingHostFit, ownHostsWords} from "../../lib/cost/own-hosts.js";
 import {kindName} from "../../lib/cost/pricing.js";
-import {say} from "../../lib/model/say.js";
+import {formatMessage} from "../../lib/model/say.js";
 import {costOnSharedHosts} from "../../lib/plan/headline.js";
 import {convertAmounts, formatAmount} from "../../lib/text/currency.js";
 import {escaped, formatPercent, upperFirst} from "../../lib/text/format.js";
@@ -15,7 +15,7 @@ import {moneyDelta} from "../delta.js";
 import {type Child, deferred, el, segmentedControl} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {meter} from "../meter.js";
-import {number} from "../table.js";
+import {explainableNumber} from "../table.js";
 import {type AmountRow, amountTable} from "./amount-table.js";
 import {type CostView, costedBoms} from "./view.js";
 
@@ -58,9 +58,9 @@ export function allocationNote({plan, catalog, currency}: LivePlan): HTMLElement
   const {cost, scenario} = plan;
   if (cost?.priceBook !== "onprem") return "";
 
-  const ownHosts = ownHostsOf(plan, catalog);
+  const ownHosts = checkExistingHostFit(plan, catalog);
   const notes = [
-    say(catalog, "cost-shares"),
+    formatMessage(catalog, "cost-shares"),
     costOnSharedHosts(cost, scenario, catalog),
     ownHosts && ownHostsWords(ownHosts, catalog)
   ];
@@ -82,7 +82,7 @@ function bomBreakdown(view: CostView, by: "tier" | "region"): HTMLElement {
   const cells = (values: BomTotals, baseline: BomTotals | undefined, pathOf: (key: CostKey) => string): Child[] =>
     keys.map((key) => {
       const path = pathOf(key);
-      const text = path ? number(values[key], path, write) : write(values[key]);
+      const text = path ? explainableNumber(values[key], path, write) : write(values[key]);
       const cell = [values[key] ? text : "–", moneyDelta(values[key], baseline?.[key] ?? 0, currency)];
       const needsForecast = key === "upfront" && (!path || values === total) && mayAddPurchase(live);
       return needsForecast ? deferred(el("span", "", cell), forecast?.input === live.input) : cell;
@@ -129,14 +129,14 @@ function amortizedBreakdown({plan: {cost}, currency}: LivePlan, by: "cluster" | 
   const write = (amount: number) => formatAmount(amount, currency);
   const rows = parts.map(({id, name}, index): AmountRow => {
     const amount = amounts[index] ?? 0;
-    const figure = number(amount, `cost.${field}.${escaped(id)}.month.plan`, write);
+    const figure = explainableNumber(amount, `cost.${field}.${escaped(id)}.month.plan`, write);
     return {label: name, cells: [...shareCells(amount, max(amounts) ?? 0, total, "var(--accent)"), figure]};
   });
   return amountTable(
     `Cost by ${groupingNames[by].toLowerCase()}`,
     [groupingNames[by], "", "Share", columns.amortized.heading],
     rows,
-    [{label: "Total", cells: ["", "", number(total, "cost.month.plan", write)], kind: "total"}]
+    [{label: "Total", cells: ["", "", explainableNumber(total, "cost.month.plan", write)], kind: "total"}]
   );
 }
 

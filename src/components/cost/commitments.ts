@@ -4,7 +4,7 @@ import {commitmentWords, priceBookNames} from "../../lib/catalog/price-books.js"
 import {tcoLabel} from "../../lib/cost/cost.js";
 import {roundAnnualCosts} from "../../lib/growth/annual-cost.js";
 import {dateText} from "../../lib/growth/dates.js";
-import {say} from "../../lib/model/say.js";
+import {formatMessage} from "../../lib/model/say.js";
 import {formatAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {el} from "../dom.js";
@@ -76,7 +76,7 @@ export function commitmentComparison(result: Background<readonly CommitmentOptio
 
 function describeCommitmentKind({plan: {cost, scenario}, catalog}: LivePlan): string {
   if (cost?.ownBook) return `${priceBookNames[scenario.priceBook]} commitments, with prices from "${cost.ownBook}"`;
-  return say(catalog, `commitment-kind/${scenario.priceBook}`);
+  return formatMessage(catalog, `commitment-kind/${scenario.priceBook}`);
 }
 
 function describePrepayments({value: options, currency}: Background<readonly CommitmentOption[]>): string {

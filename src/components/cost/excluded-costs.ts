@@ -1,7 +1,7 @@
 /** The forms for costs that no price book has. Amounts are entered in USD. */
 
 import {sort} from "d3-array";
-import {say} from "../../lib/model/say.js";
+import {formatMessage} from "../../lib/model/say.js";
 import {licenceUnits, oneTimeItems, ownCostItems} from "../../lib/scenario/price-fields.js";
 import {convertAmounts} from "../../lib/text/currency.js";
 import {amountBox} from "../amounts.js";
@@ -28,7 +28,7 @@ export function excludedCosts({input, plan, catalog, currency}: LivePlan): HTMLE
   }));
 
   const licenses = licenceUnits.map((id) => {
-    const name = say(catalog, `licences/${id}`);
+    const name = formatMessage(catalog, `licences/${id}`);
     return {
       Item: name,
       "Unit price (USD/year)": amountBox(input, "licences", id, `${name} (USD/year)`, {unit: "USD/year"})

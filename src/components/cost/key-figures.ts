@@ -11,7 +11,7 @@ import {mayAddPurchase} from "../bom-table.js";
 import {moneyDelta} from "../delta.js";
 import {type Child, deferred, el} from "../dom.js";
 import type {Background, LivePlan} from "../live-plan.js";
-import {number} from "../table.js";
+import {explainableNumber} from "../table.js";
 import {type CostView, costedBoms} from "./view.js";
 
 export function costFigures(view: CostView, budget?: Background<number | undefined>): HTMLElement {
@@ -24,7 +24,7 @@ export function costFigures(view: CostView, budget?: Background<number | undefin
 
   const write = (amount: number) => formatAmount(amount, currency);
   const amount = (key: CostKey, path: string | undefined) => [
-    path && total[key] ? number(total[key], path, write) : write(total[key]),
+    path && total[key] ? explainableNumber(total[key], path, write) : write(total[key]),
     moneyDelta(total[key], totalBefore[key], currency)
   ];
 

@@ -9,7 +9,7 @@ import {formatAmount, formatFractionalAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPrice, formatUnitPrice, upperFirst} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {cellsOf, number, table} from "../table.js";
+import {cellsOf, explainableNumber, table} from "../table.js";
 import {namePriceItem, priceSourceLink} from "./price-names.js";
 
 /** Unit prices below this keep up to six decimals, so that an hourly price can be checked. */
@@ -39,12 +39,12 @@ export function lineItems({plan, catalog, currency}: LivePlan): HTMLElement {
       Item: nameItem(String(cells.Item), line, catalog),
       Quantity: cells.Quantity,
       Unit: cells.Unit,
-      "Unit price": number(
+      "Unit price": explainableNumber(
         line.unitPrice.plan * currency.rate,
         `${path.replace("like=", "")}.unitPrice.plan`,
         writePrice
       ),
-      "Amortized monthly": number(amounts[index], `${path}.month.plan`, writeAmount),
+      "Amortized monthly": explainableNumber(amounts[index], `${path}.month.plan`, writeAmount),
       "As of": cells["As of"],
       Source: priceSourceLink(line.source, catalog)
     };
@@ -58,7 +58,7 @@ export function lineItems({plan, catalog, currency}: LivePlan): HTMLElement {
     `Amortized monthly cost is quantity × unit price, rounded so that the rows add up to the total.${discount}`,
     rows,
     {
-      total: {Component: "Total", "Amortized monthly": number(total, "cost.month.plan", writeAmount)}
+      total: {Component: "Total", "Amortized monthly": explainableNumber(total, "cost.month.plan", writeAmount)}
     }
   );
 }

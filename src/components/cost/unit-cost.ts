@@ -6,7 +6,7 @@ import {formatCount, formatNumber} from "../../lib/text/format.js";
 import type {MarginalCost} from "../../lib/whatif/marginal-cost.js";
 import {deferred, el} from "../dom.js";
 import type {Background, LivePlan} from "../live-plan.js";
-import {number} from "../table.js";
+import {explainableNumber} from "../table.js";
 import {type AmountRow, amountTable} from "./amount-table.js";
 
 export function unitCosts(live: LivePlan, marginal?: Background<MarginalCost | undefined>): HTMLElement {
@@ -17,7 +17,7 @@ export function unitCosts(live: LivePlan, marginal?: Background<MarginalCost | u
   const inCents = (usd: number) => formatFractionalAmount(usd * currency.rate, currency);
   const average = (label: string, count: number, field: "perCluster" | "perMachine"): AmountRow => ({
     label,
-    cells: [inCents(cost.eachMonth.plan / count), number(cost[field].plan, `cost.${field}.plan`, inCents)]
+    cells: [inCents(cost.eachMonth.plan / count), explainableNumber(cost[field].plan, `cost.${field}.plan`, inCents)]
   });
   const rows = [
     average("Average per workload cluster", scenario.clusters, "perCluster"),

@@ -6,7 +6,7 @@ import {upperFirst} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import {copyable} from "../files.js";
 import {remember, remembered} from "../storage.js";
-import {number} from "../table.js";
+import {explainableNumber} from "../table.js";
 
 type Step = StepGroup["steps"][number];
 
@@ -66,7 +66,7 @@ function stepList({steps}: StepGroup, plan: Plan): {list: HTMLElement; progress:
 
 function stepItem({id, title, text, command}: Step, isCompleted: boolean): HTMLElement {
   const checkbox = el("input", {type: "checkbox", value: id, checked: isCompleted && ""});
-  const description = text.map(({text, path}) => (path ? number(1, path, () => text) : text));
+  const description = text.map(({text, path}) => (path ? explainableNumber(1, path, () => text) : text));
   return el(
     "li",
     "",

@@ -10,7 +10,7 @@ import {
 } from "../../lib/config/versions.js";
 import {allManaged, type Plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
-import {kept} from "../kept.js";
+import {syncWithUrl} from "../kept.js";
 
 export interface FileTarget {
   readonly versions: ChosenVersions;
@@ -24,12 +24,12 @@ type Input<Value> = HTMLElement & {value: Value};
 export function fileTargetInput(plan: Plan, tables: ConfigTables): Input<FileTarget> {
   const versionSelect = (component: ChosenComponent, label: string) => {
     const initial = defaultVersion(tables, component, {}, plan.scenario.capiVersion);
-    return kept(`c.${component}`, select(label, versionsToChoose(tables, component).toReversed(), initial));
+    return syncWithUrl(`c.${component}`, select(label, versionsToChoose(tables, component).toReversed(), initial));
   };
   const kubernetes = versionSelect("kubernetes", "Kubernetes");
   const etcd = versionSelect("etcd", "etcd");
   const ids = allManaged(plan).map(({id}) => id);
-  const sizedFor = kept("c.for", select("Sized for", ids, plan.ladder.largestManagementCluster));
+  const sizedFor = syncWithUrl("c.for", select("Sized for", ids, plan.ladder.largestManagementCluster));
 
   const root = el("div", "row file-target", kubernetes, etcd, ids.length > 1 && sizedFor);
   const get = (): FileTarget => ({

@@ -7,10 +7,10 @@ import {filesFor} from "../../lib/config/files.js";
 import {configNotices, distinctValues, valuesSentence} from "../../lib/config/notices.js";
 import {versionsFor} from "../../lib/config/versions.js";
 import {zipFiles} from "../../lib/export/zip.js";
-import {sizedFor} from "../../lib/plan/plan.js";
+import {withReferenceCluster} from "../../lib/plan/plan.js";
 import {button, deferred, el} from "../dom.js";
 import {copyable, fileName, save} from "../files.js";
-import {firstFew, table} from "../table.js";
+import {collapseAfter, table} from "../table.js";
 import type {FileTarget} from "./file-options.js";
 
 export interface Configuration {
@@ -26,7 +26,7 @@ export function generateConfiguration(
   optionalParts: readonly string[]
 ): Configuration {
   const versions = versionsFor(plan.scenario, target.versions, data.tables);
-  const sized = target.managementCluster ? sizedFor(plan, target.managementCluster) : plan;
+  const sized = target.managementCluster ? withReferenceCluster(plan, target.managementCluster) : plan;
   const context = {...data, plan: sized, versions};
   return {context, files: filesFor(context, optionalParts)};
 }
@@ -50,7 +50,7 @@ export function configurationSummary({context, files}: Configuration): HTMLEleme
 
 export function fileList({files}: Configuration): HTMLElement {
   const items = files.map(fileItem);
-  return deferred(el("div", "files", items, firstFew(items, FILES_SHOWN_FIRST)));
+  return deferred(el("div", "files", items, collapseAfter(items, FILES_SHOWN_FIRST)));
 }
 
 function fileItem({path, about, text}: ConfigFile): HTMLElement {

@@ -6,7 +6,7 @@ import type {WaitId} from "../../lib/rollout/creation.js";
 import {rolloutHeadline} from "../../lib/rollout/headline.js";
 import {rollout} from "../../lib/rollout/rollout.js";
 import {deferred, el} from "../dom.js";
-import {number, table} from "../table.js";
+import {explainableNumber, table} from "../table.js";
 
 const constraintNames: Readonly<Record<WaitId, string>> = {
   clients: "Controller API rate limits",
@@ -21,7 +21,7 @@ export function provisioningTime(plan: Plan, catalog: Catalog): HTMLElement {
   const estimate = rollout(plan, catalog);
   const rows = estimate.time.waits.map(({id, minutes}) => ({
     Constraint: constraintNames[id],
-    Minutes: number(minutes, `rollout.time.waits.${id}.minutes`)
+    Minutes: explainableNumber(minutes, `rollout.time.waits.${id}.minutes`)
   }));
   const constraints = table("Time to create all clusters (the slowest constraint determines the total)", rows);
   return deferred(el("div", "", el("p", "", rolloutHeadline(plan, estimate, catalog)), constraints));

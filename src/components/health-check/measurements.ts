@@ -5,7 +5,7 @@ import {formatQuantity, formatShort} from "../../lib/text/format.js";
 import type {ComparedFigure, ComparedKind} from "../../lib/verify/compare.js";
 import type {CheckedValue} from "../../lib/verify/limits.js";
 import type {Child} from "../dom.js";
-import {number, table} from "../table.js";
+import {explainableNumber, table} from "../table.js";
 import type {HealthCheck} from "./health-check.js";
 
 export async function measurementTables(check: HealthCheck): Promise<Child> {
@@ -35,9 +35,9 @@ function loadTable(figures: readonly ComparedFigure[], isCalibrated: boolean): H
       Metric: label,
       Unit: unit,
       Measured: Number(measured.toPrecision(4)),
-      "Model low": number(modelled.low, paths.low, formatShort),
-      "Model likely": number(modelled.likely, paths.likely, formatShort),
-      "Model high": number(modelled.high, paths.high, formatShort)
+      "Model low": explainableNumber(modelled.low, paths.low, formatShort),
+      "Model likely": explainableNumber(modelled.likely, paths.likely, formatShort),
+      "Model high": explainableNumber(modelled.high, paths.high, formatShort)
     };
   });
   return table(`Measured vs. modeled load${isCalibrated ? ", after calibration with the snapshot" : ""}`, rows);

@@ -5,7 +5,7 @@ import type {FailureScope} from "../../lib/failure/losses.js";
 import {mostDown, worstLoss} from "../../lib/failure/messages.js";
 import {costDifferences, layoutWords, roundCostColumn} from "../../lib/layout/compare.js";
 import {type LayoutOption, layoutsOf} from "../../lib/layout/layouts.js";
-import {once} from "../../lib/model/once.js";
+import {memoize} from "../../lib/model/once.js";
 import {hardwareOf} from "../../lib/plan/plan.js";
 import type {LayoutsAhead} from "../../lib/risk/layouts-ahead.js";
 import {upgradeOrder} from "../../lib/rollout/upgrade-order.js";
@@ -16,9 +16,9 @@ import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {Background, LivePlan} from "../live-plan.js";
 import {isCurrent} from "../scenario.js";
-import {number, planned, table} from "../table.js";
+import {explainableNumber, explainableRange, table} from "../table.js";
 
-const plansByLayout = once(layoutsOf);
+const plansByLayout = memoize(layoutsOf);
 
 /** Lists the parts of the amortized monthly cost that differ between the viable layouts, the current layout first. */
 export function costDifferenceTable({input, catalog, currency, value}: Background<LayoutsAhead>): HTMLElement {
@@ -38,9 +38,9 @@ export function costDifferenceTable({input, catalog, currency, value}: Backgroun
     return {
       name: layoutWords(plan, catalog).name,
       cells: cells.map(({path}, row) =>
-        path ? number(amounts[row], path, write) : amounts[row] ? plainNumber(write(amounts[row])) : "–"
+        path ? explainableNumber(amounts[row], path, write) : amounts[row] ? plainNumber(write(amounts[row])) : "–"
       ),
-      total: number(totalUsd, `layouts.${id}.cost.month.plan`, (usd) => formatMoney(usd, currency))
+      total: explainableNumber(totalUsd, `layouts.${id}.cost.month.plan`, (usd) => formatMoney(usd, currency))
     };
   });
 
@@ -103,7 +103,7 @@ export function latencyTable({input, catalog}: LivePlan): HTMLElement {
     alike.slice(0, 1).map(({rtt, tooLong, path}) => ({
       Regions: regions,
       Layouts: formatList([...new Set(alike.map(({layout}) => layout))]),
-      "RTT (ms)": number(rtt.ms.likely, path),
+      "RTT (ms)": explainableNumber(rtt.ms.likely, path),
       Source: rttOrigins[rtt.origin],
       Assessment: tooLong ? "Above the recommended maximum" : "Acceptable"
     }))
@@ -124,8 +124,8 @@ export function allLayoutsTable({input, catalog}: LivePlan): HTMLElement {
     const [closest] = plan.limits;
     return {
       Layout: layoutWords(plan, catalog).name,
-      "Management clusters": number(plan.management.clusters, `layouts.${id}.management.clusters`),
-      vCPU: planned(hardware.vcpu, `layouts.${id}.${hardware.paths.vcpu}`),
+      "Management clusters": explainableNumber(plan.management.clusters, `layouts.${id}.management.clusters`),
+      vCPU: explainableRange(hardware.vcpu, `layouts.${id}.${hardware.paths.vcpu}`),
       "Fleet affected if a management cluster fails": blastRadius(option, "management-cluster"),
       "Fleet affected if a region fails": blastRadius(option, "region"),
       "Clusters down if a management cluster fails": clustersDown(option, "management-cluster"),
@@ -138,11 +138,15 @@ export function allLayoutsTable({input, catalog}: LivePlan): HTMLElement {
 
 function blastRadius({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
   const loss = worstLoss(losses, scope);
-  return number(loss.clusterShare, `layouts.${id}.failure.rows.${losses.indexOf(loss)}.clusterShare`, formatPercent);
+  return explainableNumber(
+    loss.clusterShare,
+    `layouts.${id}.failure.rows.${losses.indexOf(loss)}.clusterShare`,
+    formatPercent
+  );
 }
 
 function clustersDown({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
   const down = mostDown(losses, scope);
   const index = losses.findIndex((loss) => loss.scope === scope && loss.down.clusters === down);
-  return number(down, `layouts.${id}.failure.rows.${index}.down.clusters`);
+  return explainableNumber(down, `layouts.${id}.failure.rows.${index}.down.clusters`);
 }

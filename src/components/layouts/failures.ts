@@ -7,7 +7,7 @@ import {convertAmounts} from "../../lib/text/currency.js";
 import {formatDuration, sentences} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {number, table} from "../table.js";
+import {explainableNumber, table} from "../table.js";
 
 export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElement {
   const failure = failureOf(plan, catalog);
@@ -15,7 +15,7 @@ export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElemen
 
   const rows = groupEqualFailures(failure.rows).map(({name, first: row, index}) => {
     const figure = (value: number, path: string, write?: (value: number) => string) =>
-      number(value || null, `failure.rows.${index}.${path}`, write);
+      explainableNumber(value || null, `failure.rows.${index}.${path}`, write);
     const sideEffects = row.stops.slice(1).join(" ");
     const limits = row.exceeds.map((words) => el("small", "warning", `Over a limit after failover: ${words}.`));
     return {

@@ -2,7 +2,7 @@
 
 import {lossesOf} from "../../lib/failure/losses.js";
 import {presentSentence} from "../../lib/layout/compare.js";
-import {inNumbers} from "../../lib/model/value.js";
+import {evaluateAsNumbers} from "../../lib/model/value.js";
 import {isInfeasible} from "../../lib/plan/headline.js";
 import type {LayoutsAhead} from "../../lib/risk/layouts-ahead.js";
 import {deferred, el} from "../dom.js";
@@ -10,7 +10,7 @@ import type {Background, LivePlan} from "../live-plan.js";
 
 /** The blast radius is live. The comparison of costs follows from the worker. */
 export function layoutLead({plan, catalog, input}: LivePlan, layouts?: Background<LayoutsAhead>): HTMLElement {
-  const losses = inNumbers(() => lossesOf(plan, catalog));
+  const losses = evaluateAsNumbers(() => lossesOf(plan, catalog));
   return el(
     "span",
     "",

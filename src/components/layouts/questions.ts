@@ -3,7 +3,7 @@
 import {failureOf} from "../../lib/failure/failure.js";
 import {worstFailure} from "../../lib/failure/messages.js";
 import {type Advice, adviceFor, affectsPlan} from "../../lib/layout/advice.js";
-import {say} from "../../lib/model/say.js";
+import {formatMessage} from "../../lib/model/say.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {type Currency, convertAmounts} from "../../lib/text/currency.js";
 import {listed} from "../../lib/text/fill.js";
@@ -12,7 +12,7 @@ import {unbroken} from "../../lib/text/unbroken.js";
 import {button, deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {changeButton, editField} from "../scenario.js";
-import {number, table} from "../table.js";
+import {explainableNumber, table} from "../table.js";
 
 type Question = Advice["questions"][number];
 
@@ -94,7 +94,10 @@ function describePlannedRto({plan, catalog}: LivePlan): string {
   const {clusters} = plan.management;
   if (clusters === 1) return "";
   const {recoveryMinutes} = worstFailure(failureOf(plan, catalog), "management-cluster");
-  return say(catalog, "layout-reason/outage/planned", {time: formatDuration(recoveryMinutes.likely), clusters});
+  return formatMessage(catalog, "layout-reason/outage/planned", {
+    time: formatDuration(recoveryMinutes.likely),
+    clusters
+  });
 }
 
 /** Creates a folded part that stays open if the part that it replaces was open. */
@@ -119,8 +122,8 @@ function connectionButton({scenario}: Plan): HTMLElement {
 function environmentTable({management: {environments = []}}: Plan): HTMLElement {
   const rows = environments.map(({name, workloadClusters, machines, ids, regions}, index) => ({
     Environment: name,
-    "Workload clusters": number(workloadClusters, `management.environments.${index}.workloadClusters`),
-    Machines: number(machines, `management.environments.${index}.machines`),
+    "Workload clusters": explainableNumber(workloadClusters, `management.environments.${index}.workloadClusters`),
+    Machines: explainableNumber(machines, `management.environments.${index}.machines`),
     Regions: listed(regions.flatMap((region) => (region.workloadClusters ? region.name : []))),
     "Managed by": listed(ids)
   }));

@@ -7,7 +7,7 @@ import type {LimitsForecast} from "../../lib/growth/limits-forecast.js";
 import {plan} from "../../lib/plan/plan.js";
 import {fields} from "../../lib/scenario/fields.js";
 import {tightFrom} from "../../lib/sizing/limits.js";
-import {atClusters} from "../../lib/sizing/management.js";
+import {scaleScenario} from "../../lib/sizing/management.js";
 import {formatNumber, formatPercent} from "../../lib/text/format.js";
 import {chart} from "../chart.js";
 import {el} from "../dom.js";
@@ -63,7 +63,7 @@ export function fleetSizeChart(live: LivePlan): HTMLElement {
   const steps = range(SWEEP_STEPS + 1).map((step) => Math.max(1, Math.round((largest * step) / SWEEP_STEPS)));
 
   const points = sort(new Set([scenario.clusters, ...steps])).flatMap((clusters) => {
-    const planned = plan(atClusters(scenario, clusters), live.catalog).limits;
+    const planned = plan(scaleScenario(scenario, clusters), live.catalog).limits;
     return closest.map((limit): Point => {
       const utilization = planned.find(({id}) => id === limit.id)?.utilisation;
       return {x: clusters, limit: limitTitle(limit), utilization};

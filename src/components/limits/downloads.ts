@@ -2,7 +2,7 @@
 
 import {limitColumns} from "../../lib/export/limits.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {csvOf} from "../../lib/text/columns.js";
+import {renderCsv} from "../../lib/text/columns.js";
 import {growthRiskOf} from "../draws.js";
 import {download} from "../explain.js";
 import {downloads} from "../files.js";
@@ -12,7 +12,7 @@ const loadExports = () => import("../../lib/export/growth.js");
 
 export function limitsDownloads(input: ScenarioInput): HTMLElement {
   return downloads(
-    download("All limits (CSV)", "limits", "csv", ({limits}) => csvOf(limitColumns, limits)),
+    download("All limits (CSV)", "limits", "csv", ({limits}) => renderCsv(limitColumns, limits)),
     download("Monthly forecast (CSV)", "growth", "csv", async (plan, catalog, link) => {
       const [{growthCsv}, {bands}] = await Promise.all([loadExports(), growthRiskOf(input)]);
       return growthCsv(planAllMonths(plan, catalog), catalog, link, bands);

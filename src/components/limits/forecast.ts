@@ -1,10 +1,10 @@
 /** Gives the Limits page its forecast: a summary from a worker, and the whole forecast for explanations and files. */
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {explainGrowth, type GrowthAhead, growthOf} from "../../lib/growth/growth.js";
+import {explainGrowth, forecastGrowth, type GrowthForecast} from "../../lib/growth/growth.js";
 import type {LimitsForecast} from "../../lib/growth/limits-forecast.js";
 import type {Explanation} from "../../lib/model/explanation.js";
-import {once} from "../../lib/model/once.js";
+import {memoize} from "../../lib/model/once.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {ask, createWorkerQueue} from "../draws.js";
@@ -17,8 +17,8 @@ export function limitsForecastOf(input: ScenarioInput): Promise<LimitsForecast> 
 }
 
 /** Plans every month on the page's own thread, so it runs only in response to a click. */
-export const planAllMonths = once(
-  (plan: Plan, catalog: Catalog): GrowthAhead => growthOf(plan.scenario, catalog, today())
+export const planAllMonths = memoize(
+  (plan: Plan, catalog: Catalog): GrowthForecast => forecastGrowth(plan.scenario, catalog, today())
 );
 
 /** Explains a figure of today's plan, or one of a later month if its path starts with "growth". */

@@ -8,7 +8,7 @@ import {formatCount, formatPercent, formatShort, upperFirst} from "../../lib/tex
 import {type Child, deferred, el} from "../dom.js";
 import {limitTitle} from "../limits.js";
 import type {Background, LivePlan} from "../live-plan.js";
-import {number, table} from "../table.js";
+import {explainableNumber, table} from "../table.js";
 
 const FIRST_ROWS = 7;
 
@@ -36,17 +36,17 @@ function todayCells(limit: Limit): Record<string, HTMLElement | string> {
   const hasOtherDefault = withoutFlags && withoutFlags.utilisation !== utilisation;
   return {
     Resource: el("span", "", limitTitle(limit), el("small", "", source)),
-    Utilization: number(utilisation, at("utilisation"), formatPercent),
-    "Utilization with default controller flags": number(
+    Utilization: explainableNumber(utilisation, at("utilisation"), formatPercent),
+    "Utilization with default controller flags": explainableNumber(
       hasOtherDefault ? withoutFlags.utilisation : undefined,
       at("withoutFlags.utilisation"),
       formatPercent
     ),
-    Current: number(demand, at("demand"), formatShort),
-    "Usable limit": number(usable, at("usable"), formatShort),
-    Limit: number(capacity, at("capacity"), formatShort),
+    Current: explainableNumber(demand, at("demand"), formatShort),
+    "Usable limit": explainableNumber(usable, at("usable"), formatShort),
+    Limit: explainableNumber(capacity, at("capacity"), formatShort),
     Unit: unit,
-    "Management clusters required": number(needs, at("needs"))
+    "Management clusters required": explainableNumber(needs, at("needs"))
   };
 }
 

@@ -1,20 +1,20 @@
 /** The estimated load on the largest management cluster, and on each of its controllers. */
 
 import {demandFigureKeys, demandFigures, type Manager} from "../../lib/catalog/vocabulary.js";
-import {largestManaged} from "../../lib/plan/plan.js";
+import {largestClusterDemand} from "../../lib/plan/plan.js";
 import {formatShort} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {number, table} from "../table.js";
+import {explainableNumber, table} from "../table.js";
 
 export function loadTable({plan}: LivePlan): HTMLElement {
-  const cluster = largestManaged(plan);
+  const cluster = largestClusterDemand(plan);
   if (!cluster) return el("div", "");
 
   const rows = demandFigureKeys.map((key) => {
     const {label, group, unit} = demandFigures[key];
     const cell = (level: "low" | "likely" | "high") =>
-      number(cluster[key]?.[level], `demand.managementClusters.${cluster.id}.${key}.${level}`);
+      explainableNumber(cluster[key]?.[level], `demand.managementClusters.${cluster.id}.${key}.${level}`);
     return {Metric: label, Category: group, Low: cell("low"), Likely: cell("likely"), High: cell("high"), Unit: unit};
   });
   return table("Load on the largest management cluster", rows, {few: 8});
@@ -28,7 +28,7 @@ const controllerNames: Readonly<Record<Manager, string>> = {
 };
 
 export function controllerTable({plan}: LivePlan): HTMLElement {
-  const cluster = largestManaged(plan);
+  const cluster = largestClusterDemand(plan);
   if (!cluster) return el("div", "");
 
   const rows = cluster.controllers.map(
@@ -36,12 +36,12 @@ export function controllerTable({plan}: LivePlan): HTMLElement {
       const at = (field: string) => `demand.managementClusters.${cluster.id}.controllers.${id}.${field}`;
       return {
         Controller: controllerNames[id],
-        "API calls/s": number(callsPerSecond.likely, at("callsPerSecond.likely")),
-        "Default QPS limit": number(defaultQps, at("defaultQps")),
-        "Planned QPS limit": number(tunedQps, at("tunedQps")),
-        "Memory (GiB)": number(memoryGiB.likely, at("memoryGiB.likely"), formatShort),
-        "CPU (cores)": number(cores.likely, at("cores.likely"), formatShort),
-        "Restart time (min)": number(restartMinutes?.likely, at("restartMinutes.likely"), formatShort)
+        "API calls/s": explainableNumber(callsPerSecond.likely, at("callsPerSecond.likely")),
+        "Default QPS limit": explainableNumber(defaultQps, at("defaultQps")),
+        "Planned QPS limit": explainableNumber(tunedQps, at("tunedQps")),
+        "Memory (GiB)": explainableNumber(memoryGiB.likely, at("memoryGiB.likely"), formatShort),
+        "CPU (cores)": explainableNumber(cores.likely, at("cores.likely"), formatShort),
+        "Restart time (min)": explainableNumber(restartMinutes?.likely, at("restartMinutes.likely"), formatShort)
       };
     }
   );

@@ -4,13 +4,13 @@ import {sort} from "d3-array";
 import {quotaColumns} from "../../lib/export/limits.js";
 import {providerChecks} from "../../lib/operations/provider-checks.js";
 import {type QuotaLine, quotaLines} from "../../lib/plan/open-quotas.js";
-import {csvOf} from "../../lib/text/columns.js";
+import {renderCsv} from "../../lib/text/columns.js";
 import {amountBox} from "../amounts.js";
 import {button, el} from "../dom.js";
 import {download} from "../explain.js";
 import type {LivePlan} from "../live-plan.js";
 import {editField} from "../scenario.js";
-import {cellsOf, number, table} from "../table.js";
+import {cellsOf, explainableNumber, table} from "../table.js";
 
 export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
   const {scenario} = plan;
@@ -36,7 +36,9 @@ export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
     };
   });
 
-  const file = download("Quotas (CSV)", "quotas", "csv", (shown) => csvOf(quotaColumns, quotaLines(shown, catalog)));
+  const file = download("Quotas (CSV)", "quotas", "csv", (shown) =>
+    renderCsv(quotaColumns, quotaLines(shown, catalog))
+  );
   const countsVcpu = defaults.some(({against}) => against.startsWith("vcpu"));
   const editSizes = countsVcpu && button("Enter workload cluster machine sizes", () => editField("machineSizes"));
   return el("div", "", table("Provider quotas", rows, {few: 20}), el("p", "row", file, editSizes));
@@ -49,7 +51,7 @@ export function otherProviderLimits(
   const rows = providerChecks(plan, operations, catalog).map(({limit, capacity, demand, advice}) => ({
     "Limit or requirement": limit,
     Value: capacity,
-    "This plan": number(demand?.value, demand?.path ?? ""),
+    "This plan": explainableNumber(demand?.value, demand?.path ?? ""),
     Recommendation: advice
   }));
   return table("Other provider limits and requirements", rows);

@@ -9,7 +9,7 @@ import {button, el, segmentedControl} from "../dom.js";
 import type {Background} from "../live-plan.js";
 import {roomTable} from "../room.js";
 import {editField} from "../scenario.js";
-import {number, table} from "../table.js";
+import {explainableNumber, table} from "../table.js";
 import {today} from "../today.js";
 
 export function orderSchedule({value: {orders, months}, currency}: Background<LimitsForecast>): HTMLElement {
@@ -36,9 +36,9 @@ export function monthByMonth({value: {months, growth}, currency}: Background<Lim
     Month: shortMonthText(date),
     Clusters: clusters,
     Machines: machines,
-    "Management clusters": number(managementClusters, `growth.${month}.management.clusters`),
-    vCPU: number(vcpu, `growth.${month}.bought.totals.vcpu.plan`),
-    "RAM (GiB)": number(memoryGiB, `growth.${month}.bought.totals.memoryGiB.plan`),
+    "Management clusters": explainableNumber(managementClusters, `growth.${month}.management.clusters`),
+    vCPU: explainableNumber(vcpu, `growth.${month}.bought.totals.vcpu.plan`),
+    "RAM (GiB)": explainableNumber(memoryGiB, `growth.${month}.bought.totals.memoryGiB.plan`),
     "Monthly (OpEx)": monthly === undefined ? "" : formatMoney(monthly, currency)
   });
 

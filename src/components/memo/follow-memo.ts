@@ -6,7 +6,7 @@ import {letters} from "../../lib/compare/comparison.js";
 import {type Memo, type MemoOption, memo} from "../../lib/compare/memo.js";
 import {arrangeOptions, nameOptions} from "../../lib/compare/options.js";
 import {withStartPinned} from "../../lib/growth/fleet.js";
-import {once} from "../../lib/model/once.js";
+import {memoize} from "../../lib/model/once.js";
 import {type Forecast, summarizeForecast} from "../../lib/risk/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {setParameter} from "../kept.js";
@@ -89,7 +89,7 @@ function afterNextPaint(): Promise<void> {
 }
 
 /** The alternatives are parsed from the address on every run, so their plans are cached by value. */
-const planAlternative = once(
+const planAlternative = memoize(
   (tables: Catalog, input: ScenarioInput) => planLive(tables, input),
   (tables, input) => [tables, JSON.stringify(input)],
   MAX_CACHED_PLANS

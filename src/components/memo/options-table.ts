@@ -8,7 +8,7 @@ import {formatNumber} from "../../lib/text/format.js";
 import {button, type Child, deferred, el} from "../dom.js";
 import {show} from "../explain.js";
 import {isCurrent} from "../scenario.js";
-import {number, scrolling} from "../table.js";
+import {explainableNumber, scrolling} from "../table.js";
 import {type MemoState, selectOption} from "./follow-memo.js";
 
 /** Compares the options. With one option there is nothing to compare, so the section only states its failure impact. */
@@ -102,7 +102,7 @@ function cellContent({values, isMoney, path}: OptionRow, index: number, currency
   const baseline = Number(values[0]);
   const change = deltaText(value - baseline, baseline, write);
   return [
-    path && value ? number(value, path, write) : write(value),
+    path && value ? explainableNumber(value, path, write) : write(value),
     change && [" ", el("span", {class: "delta", title: "Change from the baseline"}, change)]
   ];
 }

@@ -5,21 +5,21 @@ import {MOST_REASON} from "../../lib/compare/comparison.js";
 import {recommendation} from "../../lib/compare/memo.js";
 import {tcoLabel} from "../../lib/cost/cost.js";
 import {dateText} from "../../lib/growth/dates.js";
-import {say} from "../../lib/model/say.js";
+import {formatMessage} from "../../lib/model/say.js";
 import {convertAmounts, formatAmount, formatMoney} from "../../lib/text/currency.js";
 import {dayText} from "../../lib/text/dates.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {bomsOf, mayAddPurchase} from "../bom-table.js";
 import {type Child, deferred, el} from "../dom.js";
-import {kept} from "../kept.js";
+import {syncWithUrl} from "../kept.js";
 import type {Background, LivePlan} from "../live-plan.js";
 import {isCurrent} from "../scenario.js";
-import {number} from "../table.js";
+import {explainableNumber} from "../table.js";
 import {today} from "../today.js";
 import type {MemoState} from "./follow-memo.js";
 
 export function documentTitle({plan, catalog}: LivePlan): HTMLElement {
-  const title = say(catalog, "memo-title", {name: plan.scenario.name});
+  const title = formatMessage(catalog, "memo-title", {name: plan.scenario.name});
   return el(
     "p",
     "document-title",
@@ -48,7 +48,7 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
 
   const required = figure(
     "Required today",
-    [number(total.vcpu, "bought.totals.vcpu.plan"), " vCPU"],
+    [explainableNumber(total.vcpu, "bought.totals.vcpu.plan"), " vCPU"],
     `${formatCount(total.vms, "VMs")}, ${formatNumber(total.memoryGiB)} GiB RAM`
   );
   const [reserved, ...reservedDetails] = reserve?.hardware.split(", ") ?? [];
@@ -58,7 +58,9 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
 
   const upfront = figure(
     "Upfront (CapEx)",
-    addedPurchase || !total.upfront ? write(total.upfront) : number(total.upfront, "cost.upfront.plan", write),
+    addedPurchase || !total.upfront
+      ? write(total.upfront)
+      : explainableNumber(total.upfront, "cost.upfront.plan", write),
     total.upfront ? "Paid before go-live" : "No purchase or prepayment"
   );
   const monthlyNote = plan.scenario.priceBook === "onprem" ? "Power, rack space and support" : "Cloud charges";
@@ -68,10 +70,10 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
     required,
     deferred(reserveNow, isForecastCurrent),
     mayAddPurchase(live) ? deferred(upfront, isForecastCurrent) : upfront,
-    figure("Monthly (OpEx)", number(total.monthly, "cost.eachMonth.plan", write), monthlyNote),
+    figure("Monthly (OpEx)", explainableNumber(total.monthly, "cost.eachMonth.plan", write), monthlyNote),
     figure(
       "Amortized monthly",
-      number(total.amortized, "cost.month.plan", write),
+      explainableNumber(total.amortized, "cost.month.plan", write),
       "Includes depreciation and prepayments"
     ),
     deferred(
@@ -101,7 +103,7 @@ export function rationaleBox(): HTMLElement & {readonly value: string} {
     maxlength: String(MOST_REASON),
     placeholder: "Why did you select this option?"
   };
-  const box = kept("d.reason", el("textarea", attributes));
+  const box = syncWithUrl("d.reason", el("textarea", attributes));
   const printed = el("p", "print-only");
   const update = () => printed.replaceChildren(...(box.value ? [el("b", "", "Rationale: "), box.value] : []));
   box.addEventListener("input", update);

@@ -13,7 +13,7 @@ import {delta, moneyDelta} from "../delta.js";
 import {type Child, deferred, el} from "../dom.js";
 import {siteRoot} from "../explain.js";
 import type {Background} from "../live-plan.js";
-import {number} from "../table.js";
+import {explainableNumber} from "../table.js";
 
 export function keyFigures(view: BomView, budget?: Background<number | undefined>): HTMLElement {
   const {live, baseline, forecast} = view;
@@ -27,18 +27,18 @@ export function keyFigures(view: BomView, budget?: Background<number | undefined
   const count = plan.management.clusters;
   const managementClusters = figure(
     "Management clusters",
-    [number(count, "management.clusters"), delta(count, baseline.plan.management.clusters)],
+    [explainableNumber(count, "management.clusters"), delta(count, baseline.plan.management.clusters)],
     describePlacement(plan)
   );
   const compute = figure(
     "Compute required today",
-    [number(total.vcpu, "bought.totals.vcpu.plan"), unit("vCPU"), delta(total.vcpu, totalBefore.vcpu)],
+    [explainableNumber(total.vcpu, "bought.totals.vcpu.plan"), unit("vCPU"), delta(total.vcpu, totalBefore.vcpu)],
     `${formatCount(total.vms, "VMs")}, ${formatNumber(total.memoryGiB)} GiB RAM`
   );
 
   const added = mayAddPurchase(live) ? forecast?.value.addedPurchase : undefined;
   const upfrontValue =
-    added || !total.upfront ? money(total.upfront) : number(total.upfront, "cost.upfront.plan", money);
+    added || !total.upfront ? money(total.upfront) : explainableNumber(total.upfront, "cost.upfront.plan", money);
   const upfront = figure(
     "Upfront (CapEx)",
     [upfrontValue, moneyDelta(total.upfront, totalBefore.upfront, currency)],
@@ -46,7 +46,10 @@ export function keyFigures(view: BomView, budget?: Background<number | undefined
   );
   const monthly = figure(
     "Monthly (OpEx)",
-    [number(total.monthly, "cost.eachMonth.plan", money), moneyDelta(total.monthly, totalBefore.monthly, currency)],
+    [
+      explainableNumber(total.monthly, "cost.eachMonth.plan", money),
+      moneyDelta(total.monthly, totalBefore.monthly, currency)
+    ],
     plan.scenario.priceBook === "onprem" ? "Power, rack space and support" : "Cloud charges",
     total.amortized !== total.monthly && `Amortized monthly: ${money(total.amortized)}`
   );

@@ -7,7 +7,7 @@ import {sentences} from "../../lib/text/format.js";
 import {button, type Child, deferred, el} from "../dom.js";
 import type {Background} from "../live-plan.js";
 import {changeButton, editField} from "../scenario.js";
-import {firstFew} from "../table.js";
+import {collapseAfter} from "../table.js";
 
 /** The list shows at least this many entries, and every warning, before its "Show all" button. */
 const LEAST_SHOWN = 5;
@@ -53,5 +53,7 @@ export function riskList({plan, currency, value}: Background<OverviewDetails>): 
       : []),
     ...entriesOf("info")
   ];
-  return deferred(el("div", "", el("ul", "risks", items), firstFew(items, Math.max(LEAST_SHOWN, warnings.length + 1))));
+  return deferred(
+    el("div", "", el("ul", "risks", items), collapseAfter(items, Math.max(LEAST_SHOWN, warnings.length + 1)))
+  );
 }

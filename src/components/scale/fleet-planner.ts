@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {growthPath, type PlannedMonth} from "../../lib/growth/growth-path.js";
-import {once} from "../../lib/model/once.js";
+import {memoize} from "../../lib/model/once.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {type FleetPoint, type FleetSummary, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
@@ -54,7 +54,7 @@ export class FleetPlanner {
 }
 
 /** Returns the same planner for all scenarios that differ only in fleet size. */
-export const plannerFor: (live: LivePlan) => FleetPlanner = once(
+export const plannerFor: (live: LivePlan) => FleetPlanner = memoize(
   ({input}: LivePlan) => new FleetPlanner(withoutFleetSize(input)),
   ({input, catalog}) => [catalog, JSON.stringify(withoutFleetSize(input))],
   REMEMBERED_SETTINGS

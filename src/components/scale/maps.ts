@@ -8,7 +8,7 @@ import {growthPath} from "../../lib/growth/growth-path.js";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import type {ColorMode} from "../../lib/sweep/map-areas.js";
 import {formatCount} from "../../lib/text/format.js";
-import {messageOf} from "../../lib/text/parse.js";
+import {errorMessage} from "../../lib/text/parse.js";
 import {button, el, segmentedControl} from "../dom.js";
 import {fileName, save} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
@@ -98,7 +98,7 @@ export class ScaleMaps {
         else this.#showProgress("waiting", "Refining…");
       }
     } catch (error) {
-      if (!signal.aborted) this.#showProgress("stale", `Could not calculate the map: ${messageOf(error)}.`);
+      if (!signal.aborted) this.#showProgress("stale", `Could not calculate the map: ${errorMessage(error)}.`);
     }
   }
 
@@ -166,7 +166,7 @@ export class ScaleMaps {
       const summaries = maps.fleets.flatMap((fleet) => planner.lookUp(fleet, true) ?? []);
       save(fileName("scale-map", plan.scenario, "csv"), scaleMapCsv(summaries, currency), "text/csv");
     } catch (error) {
-      this.status.textContent = `Could not export the map: ${messageOf(error)}.`;
+      this.status.textContent = `Could not export the map: ${errorMessage(error)}.`;
     }
     Object.assign(this.exportButton, {ariaBusy: null, textContent: label});
   }

@@ -7,7 +7,7 @@ import {formatCount, formatNumber, formatPercent, lowerFirst, tierName} from "..
 import {delta, moneyDelta} from "../delta.js";
 import {type Child, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {number} from "../table.js";
+import {explainableNumber} from "../table.js";
 
 export function describeFleet({clusters, machines}: FleetPoint): string {
   return `${formatCount(clusters, "clusters")}, ${formatCount(machines, "machines")}`;
@@ -23,13 +23,13 @@ export function fleetReadout(live: LivePlan, pointed: FleetPoint | undefined): H
 
   // Only the current fleet's figures have an explanation. A figure under the cursor has a delta instead.
   const count = (value: number, ownValue: number, path: string): Child =>
-    pointed ? [formatNumber(value), " ", delta(value, ownValue)] : number(value, path);
+    pointed ? [formatNumber(value), " ", delta(value, ownValue)] : explainableNumber(value, path);
   const money = (key: "monthly" | "amortized", path: string): Child => {
     const amount = shown.bom?.[key] ?? 0;
     const format = (value: number) => formatAmount(value, currency);
     return pointed
       ? [format(amount), " ", moneyDelta(amount, own.bom?.[key] ?? 0, currency)]
-      : number(amount, path, format);
+      : explainableNumber(amount, path, format);
   };
   const figure = (name: string, value: Child) => el("div", "", el("dt", "", name), el("dd", "", value));
 

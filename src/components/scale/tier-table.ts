@@ -18,7 +18,7 @@ import {button, type Child, el} from "../dom.js";
 import {show} from "../explain.js";
 import type {LivePlan} from "../live-plan.js";
 import {openScenario} from "../scenario.js";
-import {number, scrolling} from "../table.js";
+import {explainableNumber, scrolling} from "../table.js";
 
 interface TierColumn {
   readonly preset: ScaleTierPreset;
@@ -141,7 +141,7 @@ function explained(
 ): Child {
   if (!sized[key]) return "–";
   const name = `${sized.tier}-${sized.method}`;
-  const element = el("span", {"data-plan": name}, number(sized[key], path, format));
+  const element = el("span", {"data-plan": name}, explainableNumber(sized[key], path, format));
   element.addEventListener("click", () =>
     show(plan({...preset.input, basis: sized.method}, catalog), catalog, name, explainWithBom)
   );

@@ -5,7 +5,7 @@ import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatScenarioFile, parseScenarioFile} from "../../lib/scenario/file.js";
 import {type FromLink, parseStoredLink} from "../../lib/scenario/link.js";
 import {changedFields, completeScenario} from "../../lib/scenario/scenario.js";
-import {messageOf} from "../../lib/text/parse.js";
+import {errorMessage} from "../../lib/text/parse.js";
 import {button} from "../dom.js";
 import {fileButton, fileName, menu, readText, save} from "../files.js";
 import {remembered, saveScenario} from "../storage.js";
@@ -29,7 +29,7 @@ export function fileMenu(store: ScenarioStore, load: (opened: FromLink, message:
     try {
       load({...parseScenarioFile(await readText(file), catalog), problems: []}, `Opened ${file.name}.`);
     } catch (error) {
-      store.notify(`${file.name}: ${messageOf(error)}. No settings were changed.`);
+      store.notify(`${file.name}: ${errorMessage(error)}. No settings were changed.`);
     }
   }
 
@@ -38,7 +38,7 @@ export function fileMenu(store: ScenarioStore, load: (opened: FromLink, message:
       store.notify(`Saved as "${saveScenario(pinned(), catalog)}". It is now an option in the decision memo.`);
       addAlternative(pinned(), catalog);
     } catch (error) {
-      store.notify(`Could not save: ${messageOf(error)}.`);
+      store.notify(`Could not save: ${errorMessage(error)}.`);
     }
   }
 

@@ -16,7 +16,7 @@ import {ask, createWorkerQueue} from "../draws.js";
 import {show} from "../explain.js";
 import type {Background, LivePlan} from "../live-plan.js";
 import {changeButton} from "../scenario.js";
-import {number, scrolling} from "../table.js";
+import {explainableNumber, scrolling} from "../table.js";
 import {today} from "../today.js";
 
 type Forecasts = Background<ByMethod<Forecast>> | undefined;
@@ -56,7 +56,7 @@ function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Fore
     return el("div", "", el("dt", "", name), values);
   };
   const total = (key: keyof BomTotals, path: string, format?: typeof money) => (method: SizingMethod) =>
-    number(comparison[method].totals[key], path, format);
+    explainableNumber(comparison[method].totals[key], path, format);
 
   // Only the forecast knows the servers that the first order adds for growth.
   const upfront = figure("Upfront (CapEx)", (method) => {
@@ -158,7 +158,7 @@ function clusterCountRow(comparison: GuideComparison): HTMLElement {
     const {management, demand} = comparison[method].plan;
     const each = Math.max(...demand.managementClusters.map(({clusters}) => clusters));
     const load = management.clusters > 1 && el("small", "", `Up to ${formatCount(each, "clusters")} each`);
-    return [number(management.clusters, "management.clusters"), load];
+    return [explainableNumber(management.clusters, "management.clusters"), load];
   };
   const reasons = comparison.clusterCountReasons;
   return tableRow({name: "Management clusters", sizing, cost: () => "", reasons}, comparison);
@@ -174,7 +174,7 @@ function tierRow(row: ComparisonRow, comparison: GuideComparison): HTMLElement {
     const group = row[method];
     if (!group) return "";
     return group.condition
-      ? number(group.monthly, `cost.byLine.${group.condition}.eachMonth.plan`, money)
+      ? explainableNumber(group.monthly, `cost.byLine.${group.condition}.eachMonth.plan`, money)
       : money(group.monthly);
   };
   const name = [row.tier && el("i", `swatch tier-${row.tier}`), row.name];
@@ -189,9 +189,9 @@ function describeHardware({vcpu, memoryGiB, lines, condition}: BomGroup): Child 
 
 function compute({vcpu, memoryGiB}: Pick<BomTotals, "vcpu" | "memoryGiB">, condition: string): Child {
   return [
-    number(vcpu, `bought.${condition}.vcpu.plan`),
+    explainableNumber(vcpu, `bought.${condition}.vcpu.plan`),
     " vCPU, ",
-    number(memoryGiB, `bought.${condition}.memoryGiB.plan`),
+    explainableNumber(memoryGiB, `bought.${condition}.memoryGiB.plan`),
     " GiB"
   ];
 }
@@ -202,6 +202,7 @@ function totalRow(comparison: GuideComparison): HTMLElement {
     const {totals} = comparison[method];
     return [compute(totals, "totals"), el("small", "", `${formatNumber(totals.vms)} VMs`)];
   };
-  const cost = (method: SizingMethod) => number(comparison[method].totals.monthly, "cost.eachMonth.plan", money);
+  const cost = (method: SizingMethod) =>
+    explainableNumber(comparison[method].totals.monthly, "cost.eachMonth.plan", money);
   return tableRow({name: "Required today", sizing, cost, reasons: []}, comparison);
 }

@@ -5,7 +5,7 @@ import type {Catalog, Reference} from "../../lib/catalog/tables.js";
 import {tierName} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {number, table} from "../table.js";
+import {explainableNumber, table} from "../table.js";
 import {sourceLinks} from "./source-list.js";
 
 const resourceNames: Readonly<Record<string, string>> = {
@@ -46,8 +46,8 @@ export function statedTotalTable(totals: ReturnType<typeof auditTotals>): HTMLEl
       "Scale tier": guideTableNames[total.table] ?? tierName(total.table),
       Resource: resourceNames[total.quantity],
       "Stated total": total.printed,
-      "Sum of line items (low)": number(total.low, `stated.${total.id}.low`),
-      "Sum of line items (high)": number(total.high, `stated.${total.id}.high`)
+      "Sum of line items (low)": explainableNumber(total.low, `stated.${total.id}.low`),
+      "Sum of line items (high)": explainableNumber(total.high, `stated.${total.id}.high`)
     }));
   return table(
     "Totals in the NKP guide that do not match its line items. The model uses the sum of the line items.",
@@ -63,7 +63,7 @@ export function secondGuideTable({plan, catalog}: LivePlan): HTMLElement {
   const {etcd, apiServer, source} = plan.ladder.largest;
   const row = (name: string, value: number, path: string) => ({
     Resource: name,
-    Recommended: number(value, `ladder.largest.${path}`)
+    Recommended: explainableNumber(value, `ladder.largest.${path}`)
   });
   const rows = [
     row("etcd members", etcd.count, "etcd.count"),

@@ -5,7 +5,7 @@ import {measuredRanges} from "../../lib/sizing/demand.js";
 import {formatCount, formatExact, formatShort} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {number, table} from "../table.js";
+import {explainableNumber, table} from "../table.js";
 import {sourceLinks} from "./source-list.js";
 
 export function testedRangeSummary({plan, catalog}: LivePlan): HTMLElement {
@@ -28,7 +28,7 @@ export function parameterTable({plan, catalog}: LivePlan): HTMLElement {
     High: formatExact(constant.high),
     Unit: constant.unit === "times" ? "×" : constant.unit,
     "Tested range": constant.measuredRange || "Not specified",
-    "This plan": here ? number(here.value, here.path, formatShort) : "–",
+    "This plan": here ? explainableNumber(here.value, here.path, formatShort) : "–",
     Status: here ? (beyond ? "Above range" : "Within range") : "–",
     Source: sourceLinks([constant.source], catalog)
   }));

@@ -5,7 +5,7 @@ import type {WorkloadTables} from "../../lib/workload/figures.js";
 import {deferred} from "../dom.js";
 import {limitsChart} from "../limits.js";
 import {isCurrent} from "../scenario.js";
-import {number, table} from "../table.js";
+import {explainableNumber, table} from "../table.js";
 import type {WorkloadAnalysis} from "./analysis.js";
 
 const FIRST_LIMITS = 8;
@@ -25,9 +25,9 @@ export function workloadChart({limits}: WorkloadAnalysis): HTMLElement {
 export function workloadLimitTable({limits}: WorkloadAnalysis): HTMLElement {
   const rows = limits.map(({id, label, unit, used, demand, capacity}) => ({
     Resource: label,
-    Utilization: number(used.likely, `workload.limits.${id}.used.likely`, formatPercent),
-    Current: number(demand.likely, `workload.limits.${id}.demand.likely`),
-    Limit: number(capacity, `workload.limits.${id}.capacity`),
+    Utilization: explainableNumber(used.likely, `workload.limits.${id}.used.likely`, formatPercent),
+    Current: explainableNumber(demand.likely, `workload.limits.${id}.demand.likely`),
+    Limit: explainableNumber(capacity, `workload.limits.${id}.capacity`),
     Unit: unit
   }));
   return table("Limits by utilization", rows, {few: FIRST_LIMITS});
@@ -57,9 +57,9 @@ export function requirementTable({figures, input}: WorkloadAnalysis): HTMLElemen
       .map(([id, {label, unit, low, likely, high}]) => ({
         Metric: label,
         Category: category,
-        Low: low === high ? undefined : number(low, `workload.${id}.low`),
-        Likely: number(likely, `workload.${id}.likely`),
-        High: low === high ? undefined : number(high, `workload.${id}.high`),
+        Low: low === high ? undefined : explainableNumber(low, `workload.${id}.low`),
+        Likely: explainableNumber(likely, `workload.${id}.likely`),
+        High: low === high ? undefined : explainableNumber(high, `workload.${id}.high`),
         Unit: unit
       }))
   );

@@ -3,7 +3,7 @@
 import {group, groups} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {lossesOf} from "../failure/losses.js";
-import {inNumbers} from "../model/value.js";
+import {evaluateAsNumbers} from "../model/value.js";
 import {allManaged, type Plan} from "../plan/plan.js";
 import {GLOBAL} from "../scenario/parse.js";
 import type {Bom, BomLine} from "./bom.js";
@@ -108,7 +108,9 @@ export interface BlastRadius {
 
 /** Returns the blast radius of a region failure, or `undefined` if the plan has no such region. */
 export function findBlastRadius(region: string, plan: Plan, catalog: Catalog): BlastRadius | undefined {
-  const loss = inNumbers(() => lossesOf(plan, catalog)).find(({scope, id}) => scope === "region" && id === region);
+  const loss = evaluateAsNumbers(() => lossesOf(plan, catalog)).find(
+    ({scope, id}) => scope === "region" && id === region
+  );
   if (!loss) return undefined;
 
   const {regions, environments = []} = plan.management;

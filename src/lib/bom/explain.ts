@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {DISK_STEP_GIB, orderableDiskGiB} from "../cost/disk-size.js";
-import {linesWhere} from "../model/bill.js";
+import {filterBillLines} from "../model/bill.js";
 import type {Explanation} from "../model/explanation.js";
 import {explain} from "../plan/explain.js";
 import type {Plan} from "../plan/plan.js";
@@ -29,7 +29,7 @@ export function explainWithBom(plan: Plan, catalog: Catalog, path: string): Expl
 }
 
 function explainDiskSpace(plan: Plan, catalog: Catalog, condition: string): Explanation {
-  const ids = new Set((condition ? linesWhere(plan.bill, condition) : plan.bill).map(({id}) => id));
+  const ids = new Set((condition ? filterBillLines(plan.bill, condition) : plan.bill).map(({id}) => id));
   const lines = buildBom(plan).lines.filter(({id, diskGiB}) => ids.has(id) && diskGiB > 0);
   return {
     label: "Disk space to order",

@@ -2,7 +2,7 @@
 
 import {group, groups, max, min, sum} from "d3-array";
 import {tierGroups} from "../catalog/vocabulary.js";
-import {condition} from "../model/bill.js";
+import {buildLineSelector} from "../model/bill.js";
 import {GLOBAL} from "../scenario/parse.js";
 import {formatNumber} from "../text/format.js";
 import {type Bom, type BomLine, type Costs, type TierId, tierName} from "./bom.js";
@@ -55,14 +55,17 @@ const groupers: Readonly<Record<Grouping, (lines: readonly BomLine[]) => BomGrou
     const byTier = group(lines, ({tier}) => tier);
     return tierGroups.flatMap(({id, name, roles}) => {
       const own = byTier.get(id);
-      return own ? makeGroup(id, name, own, condition({role: roles}), id) : [];
+      return own ? makeGroup(id, name, own, buildLineSelector({role: roles}), id) : [];
     });
   },
   region: (lines) =>
     groups(lines, ({region}) => region)
       .sort(([a], [b]) => Number(a === GLOBAL) - Number(b === GLOBAL))
-      .map(([region, own]) => makeGroup(region, region === GLOBAL ? "Global tier" : region, own, condition({region}))),
-  line: (lines) => lines.map((line) => makeGroup(line.id, lineName(line), [line], condition({id: line.id}), line.tier))
+      .map(([region, own]) =>
+        makeGroup(region, region === GLOBAL ? "Global tier" : region, own, buildLineSelector({region}))
+      ),
+  line: (lines) =>
+    lines.map((line) => makeGroup(line.id, lineName(line), [line], buildLineSelector({id: line.id}), line.tier))
 };
 
 /** Returns the name of a line within its management cluster: its tier, or its component in a tier of several. */

@@ -6,7 +6,7 @@ import {parseField} from "../scenario/parse.js";
 import {runsOnNamed} from "../scenario/runs-on.js";
 import {type Axis, gridProblem, isAxis, REGIONS_COUNT, readAxis, readRegionsCount} from "../sweep/grid.js";
 import {formatList} from "../text/format.js";
-import {accepted, naming} from "../text/parse.js";
+import {valueOrThrow, withErrorPrefix} from "../text/parse.js";
 import {commands, type Flag, type FlagKey, flags, terminalFormat} from "./flags.js";
 import {suggestName} from "./suggest.js";
 
@@ -61,7 +61,7 @@ export function parseArguments(args: readonly string[], {isTerminal = false}: Pa
   let command: Command = {name, words, input: {}, axes: [], ...(releasedNames.length > 0 && {releasedNames})};
   for (const {flag, typed, text = ""} of given) {
     if (isIgnored(flag, name)) continue;
-    command = {...command, ...naming(`--${typed}`, () => readFlag(flag, releasedValue(flag, text), command))};
+    command = {...command, ...withErrorPrefix(`--${typed}`, () => readFlag(flag, releasedValue(flag, text), command))};
   }
   reject(conflict(command));
 
@@ -205,7 +205,7 @@ function readFlag(flag: string, text: string, command: Command): Partial<Command
   if (name === "sweep" && isAxis(fields[key], text)) return {axes: [...axes, readAxis(key, text)]};
   const service = key === "provider" && runsOnNamed(text);
   if (service) return {input: {...service.input, ...input}}; // a flag of its own wins, wherever it stands
-  return {input: {...input, [key]: accepted(parseField(fields[key], text))}};
+  return {input: {...input, [key]: valueOrThrow(parseField(fields[key], text))}};
 }
 
 /** Returns the flags on the command line that work with only one output format. */

@@ -1,13 +1,13 @@
 import type {Catalog} from "../catalog/tables.js";
 import {isGrowing} from "../growth/fleet.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {fasterWords, outgrowing, pacedGrowth, paceOf} from "../operations/pace.js";
 import {fieldKeys, fields, type ScenarioInput} from "../scenario/fields.js";
 import {isOfMode} from "../scenario/growth-fields.js";
 import {fieldText} from "../scenario/link.js";
 import {completeScenario} from "../scenario/scenario.js";
 import {formatList} from "../text/format.js";
-import {messageOf} from "../text/parse.js";
+import {errorMessage} from "../text/parse.js";
 import {describeAssumptions} from "../verify/assumptions.js";
 import {scenarioOf} from "../verify/cluster.js";
 import {type Look, readLooks, seriesOf} from "../verify/looks.js";
@@ -35,18 +35,21 @@ export function looksIn(paths: readonly string[], files: Files): Look[] {
       try {
         return readLooks({name, text: files.read(name)});
       } catch (error) {
-        refused.push({file: name, problem: messageOf(error)});
+        refused.push({file: name, problem: errorMessage(error)});
         return [];
       }
     });
     const [first, ...others] = refused;
     if (!looks.length)
-      throw new Error(`--cluster ${path}: ${inFolder ? say(texts, "looks/none", first) : first?.problem}`);
-    if (first) files.say(`--cluster: ${say(texts, "looks/foreign", {...first, others: others.map(({file}) => file)})}`);
+      throw new Error(`--cluster ${path}: ${inFolder ? formatMessage(texts, "looks/none", first) : first?.problem}`);
+    if (first)
+      files.say(
+        `--cluster: ${formatMessage(texts, "looks/foreign", {...first, others: others.map(({file}) => file)})}`
+      );
     return looks;
   });
   const {looks, notes, mixed} = seriesOf(given, texts);
-  if (mixed) throw new Error(`--cluster: ${say(texts, "looks/apart", {mixed})}`);
+  if (mixed) throw new Error(`--cluster: ${formatMessage(texts, "looks/apart", {mixed})}`);
   for (const note of notes) files.say(`--cluster: ${note}`);
   return looks;
 }
@@ -75,12 +78,12 @@ export function runningScenario(looks: readonly Look[], saved: ScenarioInput, ca
     for (const sentence of describeAssumptions(input, completeScenario(input, catalog), tables, own)) tell(sentence);
   const pace = paceOf(looks, tables);
   for (const trend of command.name === "verify" ? [] : outgrowing(pace))
-    files.say(`--cluster: ${say(tables, "faster/unplanned", {what: fasterWords(trend, tables)})}`);
+    files.say(`--cluster: ${formatMessage(tables, "faster/unplanned", {what: fasterWords(trend, tables)})}`);
   if (isGrowing(input) || Object.keys(typed).some(isOfMode)) return input;
   const paced = pacedGrowth(pace);
   if (paced && command.name !== "verify")
     files.say(
-      `--cluster: ${say(tables, "looks/paced", {...paced, span: pace.span, machines: paced.machinesNumber !== "auto" && String(paced.machinesNumber)})}`
+      `--cluster: ${formatMessage(tables, "looks/paced", {...paced, span: pace.span, machines: paced.machinesNumber !== "auto" && String(paced.machinesNumber)})}`
     );
   return {...input, ...paced};
 }

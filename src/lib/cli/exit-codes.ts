@@ -2,7 +2,7 @@ import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import type {Cost} from "../cost/cost.js";
 import type {Range} from "../model/estimates.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {isInClass} from "../plan/capacity.js";
 import {quotaLines} from "../plan/open-quotas.js";
 import type {Plan} from "../plan/plan.js";
@@ -93,8 +93,8 @@ function quotasChecked(plan: Plan, catalog: Catalog): string {
   const lines = quotaLines(plan, catalog);
   const open = lines.flatMap(({id, status, demand, noun}) => {
     if (status !== "raised" && status !== "unchecked") return [];
-    return say(catalog, "quota/unchecked", {id, noun, demand: Math.ceil(demand ?? 0)});
+    return formatMessage(catalog, "quota/unchecked", {id, noun, demand: Math.ceil(demand ?? 0)});
   });
   const checked = lines.length - open.length;
-  return say(catalog, "quota/checked", {provider: plan.scenario.provider, checked, open: open.join("; ")});
+  return formatMessage(catalog, "quota/checked", {provider: plan.scenario.provider, checked, open: open.join("; ")});
 }

@@ -3,13 +3,13 @@ import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import {readRiskField} from "../risk/link.js";
 import {parseSpread} from "../risk/marks.js";
 import type {UserSpreads} from "../risk/parameters.js";
-import type {Spread} from "../risk/spread.js";
+import type {Distribution} from "../risk/spread.js";
 import {fields} from "../scenario/fields.js";
 import {parseField} from "../scenario/parse.js";
 import {parseShard, sweepFormats} from "../sweep/rows.js";
 import {readDate} from "../text/dates.js";
 import {readNumber} from "../text/numbers.js";
-import {accepted, optionNamed, refuse, splitList} from "../text/parse.js";
+import {optionNamed, splitList, throwInvalidValue, valueOrThrow} from "../text/parse.js";
 
 export const commands = "plan compare layouts explain risk grow sweep config verify cluster prices serve".split(" ");
 
@@ -55,8 +55,8 @@ const rows = {grow: ["months", "purchases", "payments"], risk: ["results", "para
 const scripts = {verify: ["fio", "promql", "kubectl"], cluster: ["script"]} as const;
 export const riskOutcomes = ["month", "nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
 
-const readDraws = (given: string) => accepted(readRiskField("draws", given));
-const readSeed = (given: string) => accepted(readRiskField("seed", given));
+const readDraws = (given: string) => valueOrThrow(readRiskField("draws", given));
+const readSeed = (given: string) => valueOrThrow(readRiskField("seed", given));
 
 const OF_ONE_PLAN = "plan layouts explain risk grow sweep config verify cluster serve";
 const PRICED = "plan compare layouts explain risk grow sweep";
@@ -184,7 +184,7 @@ export type FlagKey = keyof typeof flags;
 
 /** @throws Error whose message stands after the name of a flag */
 export function oneOf<Word extends string>(words: readonly Word[], given: string): Word {
-  return optionNamed(given, words) ?? refuse(`must be one of ${words.join(", ")}`, given);
+  return optionNamed(given, words) ?? throwInvalidValue(`must be one of ${words.join(", ")}`, given);
 }
 
 function readNames(given: string): string[] {
@@ -195,30 +195,30 @@ function readDay(given: string): string {
   const takes = "must be a date such as 2027-01-31";
   const read = readDate(given, {takes});
   if ("problem" in read) throw new Error(read.problem);
-  return read.date.length < "2027-01-31".length ? refuse(takes, given) : read.date;
+  return read.date.length < "2027-01-31".length ? throwInvalidValue(takes, given) : read.date;
 }
 
 function readStep(given: string) {
-  return accepted(parseField({...fields.purchaseMonths, default: "auto"}, given)) as number | "auto";
+  return valueOrThrow(parseField({...fields.purchaseMonths, default: "auto"}, given)) as number | "auto";
 }
 
 function readPort(given: string): number {
-  return accepted(readNumber(given, {whole: true, min: 0, max: 65_535, written: "program"}));
+  return valueOrThrow(readNumber(given, {whole: true, min: 0, max: 65_535, written: "program"}));
 }
 
 function readAddress(given: string): string {
   const isOfWeb = URL.canParse(given) && ["http:", "https:"].includes(new URL(given).protocol);
-  return isOfWeb ? given : refuse("must be a URL such as https://example.org/prices", given);
+  return isOfWeb ? given : throwInvalidValue("must be a URL such as https://example.org/prices", given);
 }
 
 function readOutcome(given: string) {
   if (given.startsWith("limit/")) return given as `limit/${string}`;
   const takes = `must be one of ${riskOutcomes.join(", ")} or limit/ID, such as limit/etcd-db`;
-  return optionNamed(given, riskOutcomes) ?? refuse(takes, given);
+  return optionNamed(given, riskOutcomes) ?? throwInvalidValue(takes, given);
 }
 
 function readMarks(given: string): UserSpreads {
-  const marks = new Map<string, Spread>();
+  const marks = new Map<string, Distribution>();
   for (const part of given.split(/[,;](?=[^,;=]*=)/).filter((one) => one.trim())) {
     const [id = "", ...value] = part.split("=").map((side) => side.trim());
     const read = parseSpread(value.join("="), id);
@@ -241,8 +241,8 @@ function readFailOn(given: string): FailOn {
   const conditions = given.split(/,(?!\d)/).map((part): FailOn => {
     const word = optionNamed(part.trim(), [...limitClasses, "quota"]);
     if (word) return word === "quota" ? {quota: true} : {limit: word};
-    const usd = /^cost\s*>(.+)$/i.exec(part.trim())?.[1] ?? refuse(takes, given);
-    return {usdPerMonth: accepted(readNumber(usd, {min: 0, unit: "USD/month", written: "program", takes}))};
+    const usd = /^cost\s*>(.+)$/i.exec(part.trim())?.[1] ?? throwInvalidValue(takes, given);
+    return {usdPerMonth: valueOrThrow(readNumber(usd, {min: 0, unit: "USD/month", written: "program", takes}))};
   });
   return Object.assign({}, ...conditions);
 }

@@ -1,9 +1,9 @@
 import type {Catalog} from "../catalog/tables.js";
 import {growthCsv, growthJson, growthRiskText, growthText, paymentsCsv, purchasesCsv} from "../export/growth.js";
 import {fromFirstMilestone, type Growth, isGrowing} from "../growth/fleet.js";
-import {type GrowthAhead, growthOf} from "../growth/growth.js";
+import {forecastGrowth, type GrowthForecast} from "../growth/growth.js";
 import {withIdleCost} from "../growth/limits.js";
-import {roomAhead} from "../growth/room.js";
+import {forecastHeadroom} from "../growth/room.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {budgetOf} from "../risk/budget.js";
 import {growthParameters, growthRisk} from "../risk/growth-risk.js";
@@ -24,7 +24,7 @@ export async function grow(call: Call): Promise<Answer> {
   const input = fromFirstMilestone(scenario, today);
   if (input.mode === "milestones" && !input.milestones?.length)
     throw new Error("--mode milestones requires at least one milestone, such as --milestones 2027-06:400:8000");
-  const ahead = growthOf(input, catalog, today);
+  const ahead = forecastGrowth(input, catalog, today);
   for (const sentence of unusedFlags(command, ahead.growth)) files.say(sentence);
   const [now] = ahead.months;
   if (now) await sayOfNodes(now.plan, catalog, files, ahead);
@@ -32,7 +32,7 @@ export async function grow(call: Call): Promise<Answer> {
   return {output: growOutput(command, ahead, link), over: failedChecks(ahead.months, catalog, call)};
 }
 
-function growOutput(command: Command, ahead: GrowthAhead, link: string): string {
+function growOutput(command: Command, ahead: GrowthForecast, link: string): string {
   const {format, rows, uncertain, draws, seed} = command;
   const {growth, months, catalog} = ahead;
   const parameters = () => [
@@ -75,9 +75,9 @@ export async function sayOfNodes(
   planned: Plan,
   catalog: Catalog,
   {say, today}: Pick<Files, "say" | "today">,
-  ahead = isGrowing(planned.scenario) ? growthOf(planned.scenario, catalog, today) : undefined
+  ahead = isGrowing(planned.scenario) ? forecastGrowth(planned.scenario, catalog, today) : undefined
 ): Promise<void> {
   if (!ownNodesOf(planned.scenario).length) return;
   const {nodesVerdict} = await import("../operations/own-nodes.js");
-  say(nodesVerdict(planned, catalog, ahead && roomAhead(ahead)).sentence);
+  say(nodesVerdict(planned, catalog, ahead && forecastHeadroom(ahead)).sentence);
 }

@@ -3,7 +3,7 @@
 import {MOST_COMPARED} from "../compare/comparison.js";
 import {parts} from "../config/parts.js";
 import {defaultWords} from "../config/versions.js";
-import {filledText} from "../config/yaml.js";
+import {renderTextTemplate} from "../config/yaml.js";
 import {certainAsData} from "../risk/parameters.js";
 import {type ChoiceField, type Field, type NumberField, specialValueOf} from "../scenario/field-kinds.js";
 import {type FieldKey, fieldKeys, fields, fieldsOf, flagOf, groups} from "../scenario/fields.js";
@@ -79,11 +79,11 @@ const places = {
  */
 export function helpText(template: string, command?: string): string {
   const [overview = "", ...sections] = template.split(/^== /m);
-  if (command === undefined) return filledText(overview, places);
+  if (command === undefined) return renderTextTemplate(overview, places);
 
   const text = sections.find((one) => one.startsWith(`${command}\n`));
   if (text === undefined) throw new Error(`data/text/help.txt has no section for ${command}`);
-  return filledText(text.slice(command.length + 1), {...places, flags: describeFlags(command)});
+  return renderTextTemplate(text.slice(command.length + 1), {...places, flags: describeFlags(command)});
 }
 
 /** Returns the help of every command, followed by the overview. */
@@ -134,7 +134,7 @@ function isField(key: Key): key is FieldKey {
 }
 
 function flagEntry(flag: Flag, command: string): Entry {
-  const help = filledText(joinLines(flag.helpByCommand?.[command] ?? flag.help), places).trimEnd();
+  const help = renderTextTemplate(joinLines(flag.helpByCommand?.[command] ?? flag.help), places).trimEnd();
   const words = flag.words?.[command];
   return {
     value: flag.value,

@@ -4,7 +4,7 @@ import {priceBookForm} from "../cost/own-price-rows.js";
 import {openPriceBook, priceDoubts} from "../cost/own-prices.js";
 import {changeableIds} from "../cost/pricing.js";
 import type {ListKey} from "../lists/lists.js";
-import {once} from "../model/once.js";
+import {memoize} from "../model/once.js";
 import {quotaProblem} from "../plan/open-quotas.js";
 import {spreadProblemIn} from "../risk/marks.js";
 import {certainAsData, type Uncertainty} from "../risk/parameters.js";
@@ -14,7 +14,7 @@ import {formatAmounts} from "../scenario/parse.js";
 import {VERSION, withOwnBook} from "../scenario/released.js";
 import {bookOfScenario, completeScenario, scenarioProblem} from "../scenario/scenario.js";
 import {firstTen, formatList} from "../text/format.js";
-import {messageOf} from "../text/parse.js";
+import {errorMessage} from "../text/parse.js";
 import {type Command, flagName} from "./arguments.js";
 import type {Files} from "./files.js";
 
@@ -24,8 +24,8 @@ export type Call = Awaited<ReturnType<typeof callOf>>;
 export async function callOf(typed: Command, catalog: Catalog, files: Files) {
   const growth = await readGrowthFile(typed.growth, files);
   const command = {...typed, input: await typedInput(typed, growth.input, files)};
-  const say = once(files.say); // plans side by side open the same file
-  const book = once((id: PriceBookId) => openBook(id, command, {...files, say}));
+  const say = memoize(files.say); // plans side by side open the same file
+  const book = memoize((id: PriceBookId) => openBook(id, command, {...files, say}));
   return {
     command,
     catalog,
@@ -63,7 +63,7 @@ export async function reading<T>(flagAndFile: string, read: () => T | Promise<T>
   try {
     return await read();
   } catch (error) {
-    throw new Error(`${flagAndFile}: ${messageOf(error).replaceAll("\n", "; ")}`);
+    throw new Error(`${flagAndFile}: ${errorMessage(error).replaceAll("\n", "; ")}`);
   }
 }
 

@@ -2,7 +2,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {mostDown} from "../failure/messages.js";
 import {adviceFor} from "../layout/advice.js";
 import {costDifferences, layoutWords, spreadWords} from "../layout/compare.js";
-import {faultOf, layoutsOf} from "../layout/layouts.js";
+import {layoutsOf, rejectionReason} from "../layout/layouts.js";
 import {upgradeOrder} from "../rollout/upgrade-order.js";
 import type {FieldKey, ScenarioInput} from "../scenario/fields.js";
 import {formatFlag} from "../scenario/flag-names.js";
@@ -27,7 +27,7 @@ export function layoutsOutput(input: ScenarioInput, catalog: Catalog, format: st
   const upgrades = current ? upgradeOrder(current, catalog) : [];
   const costs = costDifferences(options, catalog);
   const layouts = options.map(({id, isCurrent, hypothetical, plan, losses}) => ({
-    ...{id, isCurrent, hypothetical, name: layoutWords(plan, catalog).name, fault: faultOf(plan)},
+    ...{id, isCurrent, hypothetical, name: layoutWords(plan, catalog).name, fault: rejectionReason(plan)},
     managementClusters: plan.management.clusters,
     usdPerMonth: plan.cost?.month.plan ?? 0,
     apiServersLost: {

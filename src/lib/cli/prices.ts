@@ -3,7 +3,7 @@ import type {PriceBook} from "../catalog/price-books.js";
 import type {PriceRow} from "../catalog/price-schemas.js";
 import {formatPriceBook} from "../cost/own-prices.js";
 import {formatCount, formatList, formatPercent} from "../text/format.js";
-import {refuse} from "../text/parse.js";
+import {throwInvalidValue} from "../text/parse.js";
 import type {Command} from "./arguments.js";
 import type {Answer, Files, ListedPrice} from "./files.js";
 
@@ -21,7 +21,7 @@ export async function fetchPrices(
   const known = shipped.regions.map(({region}) => region);
   const unknown = regions.find((region) => !known.includes(region));
   if (unknown !== undefined)
-    refuse(`--region must be a region with built-in disk prices (${known.join(", ")})`, unknown);
+    throwInvalidValue(`--region must be a region with built-in disk prices (${known.join(", ")})`, unknown);
   const list = await priceList(cloud);
   const headers = keyFile === undefined ? {} : {"x-goog-api-key": read(keyFile).trim()};
   const rows: PriceRow[] = [];

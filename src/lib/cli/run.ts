@@ -9,9 +9,9 @@ import {billCsv, planFileText} from "../export/plan.js";
 import {parametersCsv, riskCsv, tornadoCsv} from "../export/risk.js";
 import {riskReport} from "../export/risk-text.js";
 import {explanationJson, explanationText, planText} from "../export/terminal.js";
-import {growthOf} from "../growth/growth.js";
+import {forecastGrowth} from "../growth/growth.js";
 import {findAddedPurchase} from "../growth/money.js";
-import {aheadOf} from "../growth/outlook.js";
+import {summarizeGrowth} from "../growth/outlook.js";
 import {explainOption} from "../layout/compare.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {budgeted} from "../risk/budget.js";
@@ -71,7 +71,7 @@ function planOutput(planned: Plan, input: ScenarioInput, catalog: Catalog, {comm
   if (format === "json") return planFileText(planned, catalog, costInterval(planned, catalog), today);
   if (format === "csv") return billCsv(planned, catalog, formatLink(input, catalog), costInterval(planned, catalog));
   if (format === "bom") {
-    const addedPurchase = findAddedPurchase(planned, growthOf(input, catalog, today).money);
+    const addedPurchase = findAddedPurchase(planned, forecastGrowth(input, catalog, today).money);
     return bomCsv(buildBom(planned, {addedPurchase}));
   }
   const years = budgeted(input, catalog, today);
@@ -95,7 +95,7 @@ async function compare(call: Call): Promise<Answer> {
     const input = call.withFlags(saved);
     const priced = await call.withPrices(input);
     const planned = plan(input, priced);
-    const [ahead, {money}] = [aheadOf(planned.scenario, priced, today), growthOf(input, priced, today)];
+    const [ahead, {money}] = [summarizeGrowth(planned.scenario, priced, today), forecastGrowth(input, priced, today)];
     plans.push({name: saved.name || file, plan: planned, catalog: priced, money, ...(ahead && {ahead})});
   }
   const over = failedChecks(plans.slice(-1), catalog, call);

@@ -9,7 +9,7 @@ import {type Grid, gridOf, gridSize} from "../sweep/grid.js";
 import {fixedFields, type SweepFormat, whole} from "../sweep/rows.js";
 import {formatCount} from "../text/format.js";
 import {readNumber} from "../text/numbers.js";
-import {accepted, naming, refuse} from "../text/parse.js";
+import {throwInvalidValue, valueOrThrow, withErrorPrefix} from "../text/parse.js";
 import type {Command} from "./arguments.js";
 import type {Answer} from "./files.js";
 import {type Call, savedScenario} from "./inputs.js";
@@ -54,7 +54,9 @@ const SUBDOMAIN = /^(?=.{1,253}$)[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0
 function jobOf({axes, job = "", parallelism = job, image, claim = "headroom-sweep"}: Command) {
   const count = (flag: string, text: string, bound: string, max: number) => {
     const takes = `must be a whole number from 1 to ${max} (${bound})`;
-    return naming(flag, () => accepted(readNumber(text, {whole: true, min: 1, max, written: "program", takes})));
+    return withErrorPrefix(flag, () =>
+      valueOrThrow(readNumber(text, {whole: true, min: 1, max, written: "program", takes}))
+    );
   };
   const shards = count("--job", job, "at most one shard per scenario", Math.min(MOST_COMPLETIONS, gridSize({axes})));
   const pods = count("--parallelism", parallelism, "at most one pod per shard", shards);
@@ -63,7 +65,10 @@ function jobOf({axes, job = "", parallelism = job, image, claim = "headroom-swee
       `--image must be a container image that contains Headroom, such as registry.example.com/headroom:0.2.0, got ${JSON.stringify(image) ?? "none"}`
     );
   if (SUBDOMAIN.test(claim)) return {shards, parallelism: pods, image, claim};
-  return refuse("--claim must be a Kubernetes name of up to 253 lowercase letters, digits, hyphens and dots", claim);
+  return throwInvalidValue(
+    "--claim must be a Kubernetes name of up to 253 lowercase letters, digits, hyphens and dots",
+    claim
+  );
 }
 
 type JobInput = ReturnType<typeof jobOf> & {readonly grid: Grid; readonly format: SweepFormat};

@@ -1,10 +1,10 @@
 import {reviewText} from "../export/review.js";
 import {verifyText} from "../export/terminal.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {review} from "../operations/review.js";
 import {plan} from "../plan/plan.js";
 import {escapeMarkdown, paragraphs} from "../text/format.js";
-import {naming} from "../text/parse.js";
+import {withErrorPrefix} from "../text/parse.js";
 import {wrap} from "../text/terminal.js";
 import {describeAssumptions} from "../verify/assumptions.js";
 import {fleetOf, withSnapshotPools} from "../verify/cluster.js";
@@ -24,14 +24,14 @@ export async function verify(call: Call): Promise<Answer> {
   const {format, print, failOn, managementCluster} = command;
   const tables = files.verify();
   const read = <T>(flag: "prometheus" | "fio" | "objects", parse: (text: string, name: string) => T[], most?: number) =>
-    command[flag]?.flatMap((name) => naming(`--${flag} ${name}:`, () => parse(files.read(name, most), name)));
+    command[flag]?.flatMap((name) => withErrorPrefix(`--${flag} ${name}:`, () => parse(files.read(name, most), name)));
   const input = await scenarioOf(call);
   const answers = read("prometheus", (text, name) => readPrometheus(text, tables.queries, name));
   const isGiven = input.clusters !== undefined || input.classes !== undefined;
   const fleet = answers && !isGiven ? {...fleetOf(answers, tables.queries, call.catalog), ...input} : input;
   const catalog = await call.withPrices(fleet);
   const planned = plan(fleet, catalog);
-  if (print === "fio") files.say(`${say(tables, "fio/warning")} ${say(tables, "latencies")}`);
+  if (print === "fio") files.say(`${formatMessage(tables, "fio/warning")} ${formatMessage(tables, "latencies")}`);
   if (print === "fio") return {output: `${fioCommand(tables.fioOptions).command}\n`};
   if (print) return {output: print === "promql" ? promqlScript(planned, tables, catalog) : tables.objectsScript};
 

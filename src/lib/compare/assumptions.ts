@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {dateText} from "../growth/dates.js";
-import {type Growth, growthAt, growthFrom} from "../growth/fleet.js";
+import {fleetAtMonth, type Growth, resolveGrowthSettings} from "../growth/fleet.js";
 import {type FieldKey, fieldKeys, fields, groups, type Scenario} from "../scenario/fields.js";
 import {isOfMode} from "../scenario/growth-fields.js";
 import {optionText, shownValue} from "../scenario/link.js";
@@ -73,7 +73,7 @@ export function listAssumptions(scenario: Scenario, catalog: Catalog, today: str
 
   return groups.flatMap((name) => {
     const settings = fieldKeys.filter((key) => fields[key].group === name && isListed(key)).map(toAssumption);
-    const growth = name === "Growth" ? growthAssumptions(growthFrom(scenario, today)) : [];
+    const growth = name === "Growth" ? growthAssumptions(resolveGrowthSettings(scenario, today)) : [];
     const assumptions = [...growth, ...settings];
     return assumptions.length ? {name, assumptions} : [];
   });
@@ -101,7 +101,7 @@ function formatRegions({regions}: Scenario): string {
 
 function growthAssumptions(growth: Growth): Assumption[] {
   const {scenario, settings, start, isAssumed} = growth;
-  const end = growthAt(settings.horizon, growth);
+  const end = fleetAtMonth(settings.horizon, growth);
   return [
     {label: "Growth", value: describeGrowthModel(growth), isDefault: isAssumed},
     {label: fields.start.label, value: dateText(start), isDefault: scenario.start === "auto"},

@@ -11,10 +11,10 @@ import {type FailureRow, minutesWithoutManagement, worstFailure} from "../failur
 import {type Amount, amounts} from "../growth/inventory.js";
 import {type Money, roundDepreciation, tcoLabel} from "../growth/money.js";
 import type {Ahead} from "../growth/outlook.js";
-import {faultOf, isNoBetter, type LayoutOption, layoutsOf} from "../layout/layouts.js";
+import {isDominatedBy, type LayoutOption, layoutsOf, rejectionReason} from "../layout/layouts.js";
 import type {Notice} from "../model/bill.js";
 import {fixedRange, type Range} from "../model/estimates.js";
-import {notice} from "../model/say.js";
+import {createNotice} from "../model/say.js";
 import {purchaseRegions} from "../plan/headline.js";
 import {hostsOf, type Plan} from "../plan/plan.js";
 import {rollUpOfRole} from "../plan/roll-up.js";
@@ -231,7 +231,7 @@ export function mixedDates(compared: readonly Compared[], catalog: Catalog): Not
   const priced = compared.flatMap(({name, plan: {cost}}) => (cost ? {name, cost} : []));
   if (new Set(priced.map(({cost}) => `${bookName(cost)} ${cost.bookVersion}`)).size < 2) return undefined;
   const books = priced.map(({name, cost}) => `${name}: ${bookName(cost)}, ${priceDates(cost.lines)}`).join("; ");
-  return notice(catalog, "mixed-dates/plans", {books});
+  return createNotice(catalog, "mixed-dates/plans", {books});
 }
 
 const bookName = ({ownBook, priceBook}: Cost) => ownBook || optionText(fields.priceBook, priceBook);
@@ -248,14 +248,16 @@ const MOST_TO_DECIDE = 3;
 /** Layouts that work in the present regions of which none is beaten in cost and in losses, better ones first. */
 export function layoutsToDecide(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
   const options = layoutsOf(input, catalog);
-  const others = options.filter(({isCurrent, hypothetical, plan}) => !isCurrent && !hypothetical && !faultOf(plan));
+  const others = options.filter(
+    ({isCurrent, hypothetical, plan}) => !isCurrent && !hypothetical && !rejectionReason(plan)
+  );
   const current = options.find(({isCurrent}) => isCurrent);
   const worth = others.filter((option, index) => {
     const isBeaten = (other: LayoutOption, place: number) =>
-      other !== option && isNoBetter(option, other) && (place < index || !isNoBetter(other, option));
-    return !others.some(isBeaten) && !(current && isNoBetter(option, current));
+      other !== option && isDominatedBy(option, other) && (place < index || !isDominatedBy(other, option));
+    return !others.some(isBeaten) && !(current && isDominatedBy(option, current));
   });
-  const better = worth.filter((option) => current && isNoBetter(current, option));
+  const better = worth.filter((option) => current && isDominatedBy(current, option));
   const chosen = [...new Set([...better, ...worth])].slice(0, MOST_TO_DECIDE - 1);
   return [input, ...chosen.map((option) => named(input, option))];
 }

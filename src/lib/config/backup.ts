@@ -12,7 +12,7 @@ import {
   shardNumbers
 } from "./context.js";
 import {shippedManagers} from "./providers.js";
-import {filledText, scriptFile} from "./yaml.js";
+import {renderTextTemplate, scriptFile} from "./yaml.js";
 
 /** So few clusters are compared with their objects by eye. */
 const areFew = (context: FleetContext) =>
@@ -79,7 +79,7 @@ function backupReadme(context: FleetContext, compares: boolean): ConfigFile {
   };
   return configFile({
     path: "backup/README.md",
-    text: filledText(fileIn(context.tables.scripts, "backup/README.md"), places),
+    text: renderTextTemplate(fileIn(context.tables.scripts, "backup/README.md"), places),
     about: "What is backed up, how to restore it and how to test a restore."
   });
 }

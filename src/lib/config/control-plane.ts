@@ -2,7 +2,7 @@ import {sum} from "d3-array";
 import {configRule, configRuleRow} from "../catalog/flags.js";
 import type {Metric} from "../catalog/vocabulary.js";
 import {ruleValue} from "../model/rows.js";
-import {inNumbers} from "../model/value.js";
+import {evaluateAsNumbers} from "../model/value.js";
 import type {Target} from "../sizing/targets.js";
 import {formatQuantity} from "../text/format.js";
 import {bashList, type ConfigFile, type ConfigValue, configFile, plannedValue} from "./config-file.js";
@@ -293,6 +293,6 @@ function inflightOf(context: ConfigContext): number {
  */
 function wantedSeats(context: ConfigContext): number {
   const calls = sum(shippedManagers(context), (one) => likelyCalls(one, context) * instancesOf(one, context));
-  const share = inNumbers(() => ruleValue(context.catalog, "qps-used"));
+  const share = evaluateAsNumbers(() => ruleValue(context.catalog, "qps-used"));
   return Math.ceil(calls / (share / 100));
 }

@@ -9,7 +9,7 @@ import type {ConfigContext, ConfigVersions} from "./context.js";
 import {syncLimit} from "./controllers/settings.js";
 import {controlPlaneProviderOf, controlPlanesOf, hasTemplates, shippedManagers} from "./providers.js";
 import {chosenComponents, etcdOf, supportOf} from "./versions.js";
-import {objectsOf, type Places} from "./yaml.js";
+import {objectsOf, type TemplateParams} from "./yaml.js";
 
 export interface ConfigNotice {
   readonly level: "warning" | "note";
@@ -45,7 +45,7 @@ export function configNotices(context: ConfigContext): ConfigNotice[] {
   }) as ConfigNotice[];
 }
 
-function versionPlaces({plan, tables, versions}: ConfigContext): Places {
+function versionPlaces({plan, tables, versions}: ConfigContext): TemplateParams {
   const {managementFrom, managementTo, laterTo, ...support} = supportOf(tables, versions.capi);
   const [kubernetes, newest] = [versions.kubernetes, laterTo ?? managementTo];
   const isManaged = plan.scenario.managedControlPlane;

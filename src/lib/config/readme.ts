@@ -26,7 +26,7 @@ import {parts} from "./parts.js";
 import {controlPlaneProviderOf} from "./providers.js";
 import {madeSizes} from "./setup.js";
 import {etcdTargetsVariable, sidecarsVariable} from "./user-values/address-names.js";
-import {filledIn, filledText, namesIn, type Places} from "./yaml.js";
+import {namesIn, renderObjectTemplate, renderTextTemplate, type TemplateParams} from "./yaml.js";
 
 /** One page for the files with these paths: what has to be there, the steps in their order, and what comes after. */
 export function readme(paths: ReadonlySet<string>, context: FleetContext): ConfigFile {
@@ -47,14 +47,14 @@ export function readme(paths: ReadonlySet<string>, context: FleetContext): Confi
     parts: parts.map(({name}) => name).join(", "),
     growth: actions.length ? ["## As the fleet grows", "", ...bullets(actions.map(escapeMarkdown))] : []
   };
-  const text = filledText(fileIn(tables.scripts, "readme/README.md"), places);
+  const text = renderTextTemplate(fileIn(tables.scripts, "readme/README.md"), places);
   return configFile({path: "README.md", text, about: "Prerequisites and the three deployment steps."});
 }
 
 const bullets = (lines: readonly string[]) => lines.map((line) => `- ${line}`);
 
 /** What has to be there before the steps. */
-function conditions(paths: ReadonlySet<string>, context: FleetContext): Places {
+function conditions(paths: ReadonlySet<string>, context: FleetContext): TemplateParams {
   const {plan, catalog, tables} = context;
   const {scenario} = plan;
   const isInstaller = installerOf(context) !== undefined;
@@ -97,7 +97,7 @@ function conditions(paths: ReadonlySet<string>, context: FleetContext): Places {
   };
 }
 
-function controlPlanePlaces(paths: ReadonlySet<string>, context: FleetContext): Places {
+function controlPlanePlaces(paths: ReadonlySet<string>, context: FleetContext): TemplateParams {
   const {plan, catalog, versions} = context;
   const isManaged = plan.scenario.managedControlPlane;
   const isOurs = !isManaged && !installerOf(context);
@@ -118,7 +118,7 @@ function controlPlanePlaces(paths: ReadonlySet<string>, context: FleetContext): 
   };
 }
 
-function clusterPlaces(paths: ReadonlySet<string>, context: FleetContext): Places {
+function clusterPlaces(paths: ReadonlySet<string>, context: FleetContext): TemplateParams {
   const {plan} = context;
   const installer = installerOf(context);
   const infrastructure = infrastructureOf(context);
@@ -146,7 +146,7 @@ function clusterPlaces(paths: ReadonlySet<string>, context: FleetContext): Place
   };
 }
 
-function sitePlaces(context: FleetContext): Places {
+function sitePlaces(context: FleetContext): TemplateParams {
   const {plan} = context;
   const sites = sitesOf(plan);
   const firstSite = sites[0]?.id;
@@ -171,6 +171,6 @@ function sitePlaces(context: FleetContext): Places {
         ? []
         : `Clusters in ${escapeMarkdown(name)} are managed from ${escapeMarkdown(String(managedFrom))}.`
     ),
-    delivery: filledIn(platformSetupOf(context)?.delivery?.how, {firstSite, severalSites: sites.length > 1})
+    delivery: renderObjectTemplate(platformSetupOf(context)?.delivery?.how, {firstSite, severalSites: sites.length > 1})
   };
 }

@@ -15,7 +15,7 @@ import type {PartName} from "./parts.js";
 import {controlPlaneProviderOf} from "./providers.js";
 import {formatExport} from "./user-values/assignments.js";
 import {clusterApi, supportOf} from "./versions.js";
-import {filledIn, filledText, namesIn, scriptFile} from "./yaml.js";
+import {namesIn, renderObjectTemplate, renderTextTemplate, scriptFile} from "./yaml.js";
 
 /** A variable that the user sets in values.sh or in the environment. */
 export interface ShellVariable {
@@ -66,7 +66,7 @@ function upScript(context: FleetContext): ConfigFile {
     resourceController: resourceController(managers, context),
     isSharded: plan.management.shards > 1,
     severalSites,
-    platform: filledIn(platformSetupOf(context)?.install, {severalSites}),
+    platform: renderObjectTemplate(platformSetupOf(context)?.install, {severalSites}),
     ownPrometheus: OWN_PROMETHEUS,
     snapshotTarget: plan.scenario.managedControlPlane
       ? undefined
@@ -85,7 +85,9 @@ function clusterScript(context: FleetContext): ConfigFile {
     size: fileIn(context.tables.scripts, "size.sh").trimEnd(),
     optional: Object.values(upstream?.optional ?? {}).join("|"),
     ...hosts,
-    choice: isOne ? undefined : filledText(fileIn(context.tables.scripts, "choose-namespace.sh"), hosts).trimEnd(),
+    choice: isOne
+      ? undefined
+      : renderTextTemplate(fileIn(context.tables.scripts, "choose-namespace.sh"), hosts).trimEnd(),
     roomInOne: isOne && room,
     beforeCluster,
     sizesWithOwnTemplate: sizesOfOurs(context)
@@ -117,7 +119,7 @@ function variablesFile(
   const places = {
     variables: variables.flatMap(({name, comment, defaultValue}) => [`# ${comment}`, formatExport(name, defaultValue)]),
     gates: installer ? "" : gatesOf(added, context).join(" "),
-    ofInstaller: filledIn(installer?.variables, managementMachines(context)),
+    ofInstaller: renderObjectTemplate(installer?.variables, managementMachines(context)),
     provider: plan.scenario.provider,
     providerVersion: own ? releaseOf(own, catalog) : "",
     providers: bashList(plan.management.shards > 1 ? [] : providers),
@@ -176,6 +178,6 @@ function describeVariable(row: ConfigTables["variables"][number], {tables, versi
     find && `Find it with \`${find}\`.`,
     value && `Default: ${value}`
   ];
-  const comment = filledIn(said.filter(Boolean).join(" "), {...supportOf(tables, versions.capi)});
+  const comment = renderObjectTemplate(said.filter(Boolean).join(" "), {...supportOf(tables, versions.capi)});
   return {name: id, comment: String(comment), defaultValue: value, isRequired: !optional, isSecret: Boolean(secret)};
 }

@@ -100,10 +100,10 @@ export function kustomization(folder: string, fields: object, about: string, val
   return configFile({path: `${folder}/kustomization.yaml`, text, about, values});
 }
 
-export type Places = Readonly<Record<string, unknown>>;
+export type TemplateParams = Readonly<Record<string, unknown>>;
 
 interface Filling extends Partial<Pick<ConfigFile, "path" | "values">> {
-  readonly places?: Places;
+  readonly places?: TemplateParams;
 }
 
 type Source = Pick<ConfigContext, "tables" | "labels">;
@@ -115,13 +115,16 @@ export function manifestFile(name: string, context: Source, filling: Filling = {
   return configFile({path, text: manifestText(name, context, places), about, values});
 }
 
-export function manifestText(name: string, {tables, labels}: Source, places: Places): string {
-  const objects = filledIn(fileIn(tables.manifests, name).documents, places) as {metadata?: {labels?: object}}[];
+export function manifestText(name: string, {tables, labels}: Source, places: TemplateParams): string {
+  const objects = renderObjectTemplate(fileIn(tables.manifests, name).documents, places) as {
+    metadata?: {labels?: object};
+  }[];
   const labelled = (one: (typeof objects)[number]) => ({...one.metadata, labels: {...one.metadata?.labels, ...labels}});
   return templateYaml(labels ? objects.map((one) => ({...one, metadata: labelled(one)})) : objects);
 }
 
-const aboutText = (comment: string, places: Places) => String(filledIn(comment, places)).replace(/\s+/g, " ").trim();
+const aboutText = (comment: string, places: TemplateParams) =>
+  String(renderObjectTemplate(comment, places)).replace(/\s+/g, " ").trim();
 
 /** A script of data/scripts, whose first comment says what it is. `planned` are values of its variables. */
 export function scriptFile(
@@ -131,22 +134,26 @@ export function scriptFile(
 ): ConfigFile {
   const [, first = "", comment = "", rest = ""] =
     /^(#!.*\n)?((?:# .*\n)+)#\n([\s\S]*)/.exec(fileIn(tables.scripts, name)) ?? [];
-  const text = withPlanned(first + (places ? filledText(rest, places) : rest), planned);
+  const text = withPlanned(first + (places ? renderTextTemplate(rest, places) : rest), planned);
   return configFile({path, text, about: aboutText(comment.replace(/^# /gm, ""), places ?? {}), values});
 }
 
 /** Objects of data/flags/objects.yaml with the values of the plan in their places. */
-export function objectsOf({objects}: Pick<ConfigTables, "objects">, id: string, places: Places): object[] {
+export function objectsOf({objects}: Pick<ConfigTables, "objects">, id: string, places: TemplateParams): object[] {
   const row = objects.find((one) => one.id === id);
   if (!row) throw new Error(`flags/objects.yaml: no row ${id}`);
-  return filledIn(row.objects, places) as object[];
+  return renderObjectTemplate(row.objects, places) as object[];
 }
 
-export const plannedValues = ({tables}: Source, id: string, places: Places) =>
+export const plannedValues = ({tables}: Source, id: string, places: TemplateParams) =>
   (objectsOf(tables, `planned/${id}`, places) as ConfigValue[]).map(plannedValue);
 
 /** The values that data/flags/settings.yaml has for a component, each held against the default of its version. */
-export function settingsOf(component: ConfigComponent, context: ConfigContext, places: Places = {}): ConfigValue[] {
+export function settingsOf(
+  component: ConfigComponent,
+  context: ConfigContext,
+  places: TemplateParams = {}
+): ConfigValue[] {
   const rows = context.tables.settings.filter((row) => row.component === component);
   return rows
     .filter(({when}) => !when || placeValue(when, places))
@@ -156,8 +163,8 @@ export function settingsOf(component: ConfigComponent, context: ConfigContext, p
       return setting(context, {
         ...row,
         ...(of ? {of} : {}),
-        value: filledIn(value, filled) as ConfigValue["value"],
-        why: String(filledIn(why, filled))
+        value: renderObjectTemplate(value, filled) as ConfigValue["value"],
+        why: String(renderObjectTemplate(why, filled))
       });
     });
 }
@@ -174,32 +181,32 @@ const PHRASE = /\(\(if (!?\w+): (.*?)\)\)/gs;
  * ((if name: text)), with !name where it does not hold, and what stands below ((since v1.8)) or ((before v1.8)), by the version among the places. Fields
  * below << belong there always. An item below ((each name)) is there for each of that list, with its fields as places.
  */
-export function filledIn(template: unknown, places: Places): unknown {
+export function renderObjectTemplate(template: unknown, places: TemplateParams): unknown {
   if (typeof template === "string") return inPlaces(template, places);
   if (Array.isArray(template))
-    return template.flatMap((item) => each(item, places) ?? joined(item, filledIn(item, places)));
+    return template.flatMap((item) => each(item, places) ?? joined(item, renderObjectTemplate(item, places)));
   if (typeof template !== "object" || template === null) return template;
   const fields = Object.entries(template).flatMap(([key, value]) => {
     const [, word, condition = ""] = CONDITION.exec(key) ?? [];
-    if (!word && key !== "<<") return [[key, filledIn(value, places)] as const];
-    return word && !holds(word, condition, places) ? [] : Object.entries(filledIn(value, places) ?? {});
+    if (!word && key !== "<<") return [[key, renderObjectTemplate(value, places)] as const];
+    return word && !holds(word, condition, places) ? [] : Object.entries(renderObjectTemplate(value, places) ?? {});
   });
   const isGone = !fields.length && Object.keys(template).length > 0;
   return isGone ? undefined : Object.fromEntries(fields.filter(([, value]) => value !== undefined));
 }
 
-function each(item: unknown, places: Places): unknown[] | undefined {
+function each(item: unknown, places: TemplateParams): unknown[] | undefined {
   const [[key = "", body] = []] = typeof item === "object" ? Object.entries(item ?? {}) : [];
   const [, name] = EACH.exec(key) ?? [];
   if (!name) return undefined;
-  return (placeValue(name, places) as Places[]).map((own) => filledIn(body, {...places, ...own}));
+  return (placeValue(name, places) as TemplateParams[]).map((own) => renderObjectTemplate(body, {...places, ...own}));
 }
 
 const joined = (item: unknown, value: unknown) =>
   value === undefined ? [] : typeof item === "string" && ALONE.test(item) ? value : [value];
 
 /** Without a version the newest counts. */
-function holds(word: string, condition: string, places: Places): boolean {
+function holds(word: string, condition: string, places: TemplateParams): boolean {
   if (word === "if") return Boolean(placeValue(condition, places));
   const version = String(placeValue("version", places));
   return (version === "" || hasReached(version, condition)) === (word === "since");
@@ -209,7 +216,7 @@ function holds(word: string, condition: string, places: Places): boolean {
  * The same in Markdown and scripts: a line behind ((if name)) stands only where that value holds, as does all that follows
  * a heading, and a list has a line for each item.
  */
-export function filledText(template: string, places: Places): string {
+export function renderTextTemplate(template: string, places: TemplateParams): string {
   const stands = (text: string) => {
     const [, name] = GUARD.exec(text) ?? [];
     return name === undefined || Boolean(placeValue(name, places));
@@ -223,7 +230,7 @@ export function filledText(template: string, places: Places): string {
 
 const GUARD = /^\(\(if (!?\w+)\)\) /;
 
-function inPlaces(text: string, places: Places): unknown {
+function inPlaces(text: string, places: TemplateParams): unknown {
   const [whole, name = "", asText] = [...text.matchAll(PLACE)][0] ?? [];
   if (whole === text && !asText) return placeValue(name, places);
   return text
@@ -231,7 +238,7 @@ function inPlaces(text: string, places: Places): unknown {
     .replace(PHRASE, (_, condition: string, phrase: string) => (placeValue(condition, places) ? phrase : ""));
 }
 
-function placeValue(name: string, places: Places): unknown {
+function placeValue(name: string, places: TemplateParams): unknown {
   if (name.startsWith("!")) return !placeValue(name.slice(1), places);
   if (!Object.hasOwn(places, name)) throw new Error(`no value for ((${name}))`);
   return places[name];

@@ -5,12 +5,12 @@ import type {Catalog} from "../catalog/tables.js";
 import {type Commitment, commitments} from "../catalog/vocabulary.js";
 import {gbToGib} from "../model/arithmetic.js";
 import type {bounds} from "../model/estimates.js";
-import {once} from "../model/once.js";
+import {memoize} from "../model/once.js";
 import {ruleValue} from "../model/rows.js";
 import {HOURS_PER_MONTH} from "../model/sums.js";
 import type {Value} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
-import type {Fillings} from "../text/fill.js";
+import type {MessageParams} from "../text/fill.js";
 import {formatList, formatNumber} from "../text/format.js";
 import {pricesOf, usdOf} from "./pricing.js";
 
@@ -89,7 +89,7 @@ export type Fitted =
   | ({readonly chosen: null; readonly rejected: readonly Rejection[]} & NoFit);
 
 /** Ties go to fewer vCPU, then less memory, then the id. */
-export const fitLine = once(search, (need, market) => [market, keyOf(need)]);
+export const fitLine = memoize(search, (need, market) => [market, keyOf(need)]);
 
 function keyOf({vcpu, memoryGiB, storageGB, systemGB, iops, writeMBps, latencyMs, critical, divisible}: Need): string {
   return `${vcpu} ${memoryGiB} ${storageGB} ${systemGB} ${iops} ${writeMBps} ${latencyMs} ${critical} ${divisible}`;
@@ -169,7 +169,7 @@ export type Offer = ReturnType<typeof offerOf>[number];
 export type Market = ReturnType<typeof openMarket>;
 
 /** The market of a price region; remembered for each book, since a slider asks for the same one at every step. */
-export const marketOf = once(
+export const marketOf = memoize(
   openMarket,
   (book, region, {commitment, architecture, discountPercent, prices}) => [
     book,
@@ -398,7 +398,7 @@ function noVolume({storageGB, iops, latencyMs}: Need, {unpricedVolumes, volumes}
 
 export interface NoFit {
   readonly lacks: "instances" | "size" | "cores" | "disk";
-  readonly fillings: Fillings;
+  readonly fillings: MessageParams;
 }
 
 function whyNoInstance(need: Need, market: Market): NoFit {

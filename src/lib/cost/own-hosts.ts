@@ -1,8 +1,8 @@
 import {bisector, greatest, least, max, range, rollup, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {GB_PER_GIB} from "../model/arithmetic.js";
-import {say} from "../model/say.js";
-import {inNumbers, type Numbers} from "../model/value.js";
+import {formatMessage} from "../model/say.js";
+import {type Evaluated, evaluateAsNumbers} from "../model/value.js";
 import {type Amounts, sizesIn} from "../scenario/field-kinds.js";
 import type {Scenario} from "../scenario/fields.js";
 import {GLOBAL} from "../scenario/parse.js";
@@ -68,7 +68,7 @@ export function hasKnownHosts({priceBook, hosts, ownHosts, free}: Scenario): boo
 }
 
 /** Undefined where the scenario names no hosts, or where they do not run the machines. */
-export function ownHostsOf(plan: Hosted, catalog: Catalog): OwnHosts | undefined {
+export function checkExistingHostFit(plan: Hosted, catalog: Catalog): OwnHosts | undefined {
   const judged = ownHostsIn(plan, catalog);
   const worst = greatest(judged, ({more, fitsWithOneLost}) => more + Number(!fitsWithOneLost));
   if (!worst) return undefined;
@@ -90,8 +90,8 @@ export function ownHostsIn(plan: Hosted, catalog: Catalog, added: ReadonlyMap<st
   const {scenario} = plan;
   const pricing = pricingFor(scenario, catalog);
   if (!hasKnownHosts(scenario) || !pricing) return [];
-  const [largest = inNumbers(() => ownSize({}, pricing)), ...smaller] = sizesIn(scenario.ownHosts)
-    .map((size) => inNumbers(() => ownSize(size, pricing)))
+  const [largest = evaluateAsNumbers(() => ownSize({}, pricing)), ...smaller] = sizesIn(scenario.ownHosts)
+    .map((size) => evaluateAsNumbers(() => ownSize(size, pricing)))
     .sort((a, b) => b.whole.memoryGiB - a.whole.memoryGiB || b.whole.cores - a.whole.cores);
   const judge = Object.keys(scenario.free).length ? onWhatIsFree : onWholeHosts;
   return scenario.regions.flatMap(({name: region}) => {
@@ -106,7 +106,7 @@ export function ownHostsIn(plan: Hosted, catalog: Catalog, added: ReadonlyMap<st
       ...{region, hosts: count, hostsInAll: count, uses, ...verdict},
       free: {vcpu: capacity("vcpu") ?? load.vcpu, memoryGiB: capacity("memoryGiB") ?? load.memoryGiB, storageGB},
       more: verdict.needed - count,
-      lack: short ? say(catalog, `own-hosts/${short.of}`, {members: short.used}) : "",
+      lack: short ? formatMessage(catalog, `own-hosts/${short.of}`, {members: short.used}) : "",
       objectsFit: load.objectTB === 0 || load.storageGB + 1000 * load.objectTB <= (storageGB ?? 0),
       usd: largest.usd
     };
@@ -119,7 +119,7 @@ type Load = ReturnType<typeof loadIn>;
 export function loadIn(region: string, plan: Hosted, pricing: Pricing) {
   const places = region === plan.scenario.regions[0]?.name ? [region, GLOBAL] : [region];
   const lines = plan.bought?.lines.filter((line) => places.includes(line.region)) ?? [];
-  const overcommit = inNumbers(() => overcommitOf(pricing));
+  const overcommit = evaluateAsNumbers(() => overcommitOf(pricing));
   const vms = lines.map(
     (line): Vm => ({
       id: line.lineId,
@@ -145,7 +145,7 @@ export function loadIn(region: string, plan: Hosted, pricing: Pricing) {
   };
 }
 
-type OwnSize = Numbers<ReturnType<typeof ownSize>>;
+type OwnSize = Evaluated<ReturnType<typeof ownSize>>;
 /** The largest first: hosts that are added are of that size. */
 type OwnSizes = readonly [OwnSize, ...OwnSize[]];
 
@@ -255,7 +255,7 @@ export function ownHostsWords(own: OwnHosts, catalog: Catalog): string {
   const {hosts, hostsInAll, fits, fitsWithOneLost, more, lack, objectsFit, free, usd} = own;
   const verdict = fitsWithOneLost ? "safe" : fits ? "full" : "short";
   const inAll = hostsInAll > hosts && hostsInAll;
-  const said = say(catalog, `own-hosts/${verdict}`, {hosts, inAll, lack, more, usd: more * usd});
+  const said = formatMessage(catalog, `own-hosts/${verdict}`, {hosts, inAll, lack, more, usd: more * usd});
   const isKnown = free.storageGB !== null;
-  return objectsFit ? said : `${said} ${say(catalog, "own-hosts/objects", {isKnown})}`;
+  return objectsFit ? said : `${said} ${formatMessage(catalog, "own-hosts/objects", {isKnown})}`;
 }

@@ -3,8 +3,8 @@ import type {PriceRow} from "../catalog/price-schemas.js";
 import {GB_PER_GIB} from "../model/arithmetic.js";
 import {type BillLineValues, unitsOfLine} from "../model/bill.js";
 import {type Bound, eachBound, type Range} from "../model/estimates.js";
-import {formula, type Rule} from "../model/formula.js";
-import {once} from "../model/once.js";
+import {type Formula, formula} from "../model/formula.js";
+import {memoize} from "../model/once.js";
 import {HOURS_PER_MONTH, MONTHS_PER_YEAR} from "../model/sums.js";
 import {figure, fromTable, type Value} from "../model/value.js";
 import {
@@ -27,12 +27,12 @@ export interface Purchase {
   readonly row: PriceRow;
   readonly offer?: Offer;
   readonly each: number;
-  readonly rule: Rule;
+  readonly rule: Formula;
   readonly terms: readonly ("storageGB" | "systemGB" | "iops")[];
 }
 
 /** What a candidate consists of: hours of the instance, and its volumes by tiers of price. Found once for each candidate. */
-export const purchasesOf = once(findPurchases, (candidate) => [candidate]);
+export const purchasesOf = memoize(findPurchases, (candidate) => [candidate]);
 
 type Tier = Pick<PriceRow, "above" | "upTo">;
 

@@ -1,9 +1,9 @@
 import type {Catalog} from "../catalog/tables.js";
 import {fixedRange, type Range} from "../model/estimates.js";
-import {formula, type Rule} from "../model/formula.js";
-import {once} from "../model/once.js";
+import {type Formula, formula} from "../model/formula.js";
+import {memoize} from "../model/once.js";
 import {cents, fractionOf, product, sum} from "../model/sums.js";
-import {choose, figure, fromScenario, type Value} from "../model/value.js";
+import {branchOn, figure, fromScenario, type Value} from "../model/value.js";
 import {
   type CostLineValues,
   costInput,
@@ -47,7 +47,7 @@ export function serverSizes({book, scenario}: Pricing): readonly string[] {
 }
 
 /** The tables for whoever has servers of a size and buys more of the same; made once for each size. */
-export const withServer = once((server: string | undefined, catalog: Catalog): Catalog => {
+export const withServer = memoize((server: string | undefined, catalog: Catalog): Catalog => {
   const {prices} = catalog;
   if (server === undefined || !prices) return catalog;
   return {...catalog, prices: {...prices, server}};
@@ -65,7 +65,7 @@ const hostWatts = formula(
 
 /** A host as the price book's inputs describe it, with hard drives for object storage where it is to have some. */
 export function hostOf(pricing: Pricing, size = "", hasDrives = false) {
-  const from = (label: string, unit: string, rule: Rule, ...names: string[]) =>
+  const from = (label: string, unit: string, rule: Formula, ...names: string[]) =>
     figure(label, unit, rule, ...names.map((name) => serverInput(name, size, pricing)));
   const left = (what: string, unit: string, name: string) =>
     from(`${what} available to VMs per host`, unit, leftOver, name, `cvm-${name}`, `host-reserve-${name}`);
@@ -136,7 +136,8 @@ const kilowattHours = formula("{hosts} × {W per host} / 1000 × 730 × {PUE}");
 
 function monthOf(name: string, {price, watts, support}: Equipment, pricing: Pricing, ...more: Value[]): Value {
   const input = (id: string) => hostInput(id, pricing);
-  const usd = (what: string, rule: Rule, ...terms: Value[]) => figure(`${what} per month`, "USD/month", rule, ...terms);
+  const usd = (what: string, rule: Formula, ...terms: Value[]) =>
+    figure(`${what} per month`, "USD/month", rule, ...terms);
   const one = fromScenario("hosts", "One host", "hosts", 1);
   const energy = figure("Energy per month", "kWh", kilowattHours, one, watts, input("pue"));
   return usd(
@@ -164,7 +165,7 @@ export function serverLines(
   const licence = figure("Monthly license cost per server", "USD/host-month", yearlyShare, input("cores"), rate);
   const on = {kind: "licence", item: "Licences", priced: "licence-usd-per-core", unit: "host-month"} as const;
   const licences = {...on, id: `region${site.place}/licence`, region: site.region};
-  const hasLicence = choose((usd) => usd > 0, licence);
+  const hasLicence = branchOn((usd) => usd > 0, licence);
   const priced = size ? `${size}/server-usd` : "server-usd";
   const server = {price: input("server-usd"), watts, support: supportRate(size, pricing)};
   const lines = linesOf({...site, kind: "server", item: "Server", priced}, server, hosts, pricing);
@@ -183,7 +184,7 @@ function linesOf(
   pricing: Pricing
 ): CostLineValues[] {
   const input = (id: string) => hostInput(id, pricing);
-  const over = (label: string, unit: string, rule: Rule, ...terms: Value[]) =>
+  const over = (label: string, unit: string, rule: Formula, ...terms: Value[]) =>
     figure(label, unit, rule, count, ...terms);
   const line = (on: Pick<HostLine, "kind" | "item" | "priced" | "unit">, price: Value, quantity: Range<Value>) => {
     const part = kind === "server" || on.kind === kind ? on.kind : `${kind}-${on.kind}`;

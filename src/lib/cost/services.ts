@@ -1,17 +1,17 @@
 import type {BillLineValues} from "../model/bill.js";
 import type {Range} from "../model/estimates.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {sumOver} from "../model/sums.js";
-import {figure, fromScenario, type Term, type Value} from "../model/value.js";
+import {figure, fromScenario, type Operand, type Value} from "../model/value.js";
 import {GLOBAL} from "../scenario/parse.js";
-import {contextOf, fleetLoad} from "../sizing/context.js";
+import {createSizingContext, fleetLoad} from "../sizing/context.js";
 import {sentSeries} from "../sizing/demand.js";
 import {eachOf, hostedClusters} from "../sizing/hosted-control-planes.js";
 import {
+  type CostablePlan,
   type CostKind,
   onFleet,
   onLine,
-  type Payable,
   type PricedLines,
   type Pricing,
   priceRegionOf,
@@ -23,12 +23,12 @@ import {
 /** A line of the bill that uses services of a cloud, in a region of the price book. */
 interface Use {
   readonly line: BillLineValues;
-  readonly plan: Payable;
+  readonly plan: CostablePlan;
   readonly place: string;
   readonly pricing: Pricing;
 }
 
-const paid = ({line, place, pricing}: Use, item: string, part: string, kind: CostKind, used: Term) =>
+const paid = ({line, place, pricing}: Use, item: string, part: string, kind: CostKind, used: Operand) =>
   serviceLines(pricesOf(pricing.book, place, item), onLine(line, part, kind), used, pricing);
 
 const hoursOf = (what: string, count: Value) => figure(`Hours per month (${what})`, "h")`{count}${count} × 730 h`;
@@ -39,7 +39,7 @@ const hoursOf = (what: string, count: Value) => figure(`Hours per month (${what}
  */
 export function storageLines(use: Use, objectTB: Range<Value>) {
   const {line, plan, place, pricing} = use;
-  const {input, rule, constant} = contextOf(pricing.scenario, pricing.catalog);
+  const {input, rule, constant} = createSizingContext(pricing.scenario, pricing.catalog);
   const days = figure("Block lifetime", "days")`
     {retention}${input("objectRetentionDays")} + {deletion delay}${constant("object-days-beyond")}`;
   const blocks = figure("Blocks in object storage", "blocks")`
@@ -81,7 +81,7 @@ export function networkLines(use: Use) {
   const {role, managementCluster} = use.line;
   if (managementCluster === null || (role !== "control-plane" && role !== "hosted-control-planes")) return [];
   const {catalog, book, scenario} = use.pricing;
-  const context = contextOf(scenario, catalog);
+  const context = createSizingContext(scenario, catalog);
   const rented = (name: string, count: Value) => paid(use, `network/${name}`, name, "network", hoursOf(name, count));
   if (role === "hosted-control-planes") {
     const {managementClusters, canary} = use.plan.demand;
@@ -107,10 +107,10 @@ export function metricsLines(pricing: Pricing): PricedLines {
   const {book, scenario, catalog} = pricing;
   if (!scenario.managedMetrics) return {lines: [], unpriced: []};
   const tiers = pricesOf(book, priceRegionOf(GLOBAL, pricing) ?? "", "metrics/samples");
-  const message = say(catalog, "unpriced/metrics");
+  const message = formatMessage(catalog, "unpriced/metrics");
   if (!tiers.length)
     return {lines: [], unpriced: [{lineId: "metrics", region: GLOBAL, message, field: "managedMetrics"}]};
-  const context = contextOf(scenario, catalog);
+  const context = createSizingContext(scenario, catalog);
   const samples = figure("Samples per month", "million samples")`
     {series}${sentSeries(fleetLoad(context), context)} / {scrape interval in s}${context.input("scrapeSeconds")}
     × 2628000 / 1,000,000`;

@@ -1,18 +1,18 @@
 import {groups} from "d3-array";
 import type {Range} from "../model/estimates.js";
 import {layoutConstant} from "../model/rows.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {sumOver, sumValues} from "../model/sums.js";
-import {choose, figure, rangeOf, type Term, type Value} from "../model/value.js";
+import {branchOn, figure, type Operand, rangeOf, type Value} from "../model/value.js";
 import {GLOBAL} from "../scenario/parse.js";
-import {type Context, constantOf, contextOf} from "../sizing/context.js";
+import {constantOf, createSizingContext, type SizingContext} from "../sizing/context.js";
 import {type DemandValues, scrapedSeries} from "../sizing/demand.js";
-import {ownNodes} from "../sizing/hardware.js";
+import {managementNodeCount} from "../sizing/hardware.js";
 import {managedRegions} from "../sizing/management.js";
-import type {Fillings} from "../text/fill.js";
+import type {MessageParams} from "../text/fill.js";
 import {
+  type CostablePlan,
   onFleet,
-  type Payable,
   type PricedLines,
   type Pricing,
   priceRegionOf,
@@ -33,8 +33,8 @@ interface Flow {
 
 /** A region with the management clusters that stand in it. */
 interface Site extends Pricing {
-  readonly plan: Payable;
-  readonly context: Context;
+  readonly plan: CostablePlan;
+  readonly context: SizingContext;
   readonly region: string;
   readonly managers: readonly DemandValues[];
   /** Where object storage and fleet layer stand. */
@@ -42,12 +42,12 @@ interface Site extends Pricing {
 }
 
 /** What is sent, under the name of its kind; from the region to itself, unless it says otherwise. */
-type Sent = readonly [kind: string, gib: Term, to?: string, from?: string];
+type Sent = readonly [kind: string, gib: Operand, to?: string, from?: string];
 
 /** Everything a fleet sends over lines that providers charge for, of what its layout has. */
-function flowsOf(plan: Payable, pricing: Pricing): Flow[] {
+function flowsOf(plan: CostablePlan, pricing: Pricing): Flow[] {
   const {scenario, catalog} = pricing;
-  const [context, first] = [contextOf(scenario, catalog), scenario.regions[0]?.name ?? ""];
+  const [context, first] = [createSizingContext(scenario, catalog), scenario.regions[0]?.name ?? ""];
   const flows = scenario.regions.flatMap(({name: region}, index) => {
     const site = {...pricing, plan, context, first, region, managers: managersIn(region, plan)};
     const own = site.managers.length ? [...toFirst(site), ...betweenZones(site)] : [];
@@ -58,10 +58,11 @@ function flowsOf(plan: Payable, pricing: Pricing): Flow[] {
       gib: rangeOf(gib)
     }));
   });
-  return flows.filter(({gib}) => choose((amount) => amount > 0, gib.high));
+  return flows.filter(({gib}) => branchOn((amount) => amount > 0, gib.high));
 }
 
-const managersIn = (name: string, {demand}: Payable) => demand.managementClusters.filter(({region}) => region === name);
+const managersIn = (name: string, {demand}: CostablePlan) =>
+  demand.managementClusters.filter(({region}) => region === name);
 
 /** Only raw samples are uploaded, and within a region for nothing. The central query asks each Prometheus for the newer ones. */
 function toFirst(site: Site): Sent[] {
@@ -137,19 +138,22 @@ function toManagers(site: Site): Sent[] {
 const storedSeries = (managers: readonly DemandValues[]) =>
   sumOver("Series stored", "series", managers, ({series}) => series);
 
-function ownSeries(managers: readonly DemandValues[], {context}: Site): Term {
-  const nodes = ownNodes(context);
+function ownSeries(managers: readonly DemandValues[], {context}: Site): Operand {
+  const nodes = managementNodeCount(context);
   return sumOver("Total series scraped", "series", managers, ({capiSeries}) =>
     sumValues("Series scraped per management cluster", "series", scrapedSeries(capiSeries, nodes, context))
   );
 }
 
 /** Senders and receivers are spread evenly over the zones. */
-const acrossZones = (gib: Term, {catalog}: Site) => figure("Cross-zone traffic", "GiB")`
+const acrossZones = (gib: Operand, {catalog}: Site) => figure("Cross-zone traffic", "GiB")`
   {GiB}${gib} × ({zones}${layoutConstant("sites", catalog).likely} − 1) / {zones}`;
 
 /** Each replica of Prometheus gets every sample. */
-const samplesOf = (label: string, series: Term, bytes: Term, {context}: Site) => figure(`${label} per month`, "GiB")`
+const samplesOf = (label: string, series: Operand, bytes: Operand, {context}: Site) => figure(
+  `${label} per month`,
+  "GiB"
+)`
   {series}${series} / {scrape interval in s}${context.input("scrapeSeconds")} × 2628000 × {bytes per sample}${bytes}
   × {replicas}${context.rule("prometheus-replicas")} / 2^30`;
 
@@ -160,7 +164,7 @@ const watchesOf = (label: string, clusters: Value, site: Site) => figure(label, 
 type TransferItem = "transfer/zone" | "transfer/region" | "transfer/continent";
 
 /** What a cloud charges for data transfer. Own hardware has no such price. */
-export function transferLines(plan: Payable, pricing: Pricing): PricedLines {
+export function transferLines(plan: CostablePlan, pricing: Pricing): PricedLines {
   if (pricing.book.id === "onprem") return {lines: [], unpriced: []};
   const priced = flowsOf(plan, pricing).map((flow) => linesOf(flow, pricing));
   return {lines: priced.flatMap(({lines}) => lines), unpriced: priced.flatMap(({unpriced}) => unpriced)};
@@ -184,8 +188,8 @@ function linesOf(flow: Flow, pricing: Pricing): PricedLines {
   return {lines: serviceLines(tiers, onFleet(flow.id, "transfer", flow.from), gib, pricing), unpriced: []};
 }
 
-function unpriced({id, from, to}: Flow, lacks: Fillings, field: Unpriced["field"], {catalog}: Pricing): Unpriced {
-  const message = say(catalog, "unpriced/traffic", {...lacks, from, to, zone: from === to && from});
+function unpriced({id, from, to}: Flow, lacks: MessageParams, field: Unpriced["field"], {catalog}: Pricing): Unpriced {
+  const message = formatMessage(catalog, "unpriced/traffic", {...lacks, from, to, zone: from === to && from});
   return {lineId: id, region: from, message, field};
 }
 

@@ -2,7 +2,7 @@
 
 import type {PriceBook} from "../catalog/price-books.js";
 import {HOURS_PER_MONTH} from "../model/sums.js";
-import {inNumbers, numberOf} from "../model/value.js";
+import {evaluateAsNumbers, numberOf} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
 import {managedClusters} from "../sizing/management.js";
 import {priceRegionOf, pricesOf} from "./pricing.js";
@@ -17,7 +17,7 @@ export interface WorkloadFees {
 export function estimateWorkloadFees(scenario: Scenario, book: PriceBook): WorkloadFees | undefined {
   if (scenario.provider !== book.id) return undefined;
 
-  const clusters = inNumbers(() => numberOf(managedClusters(scenario)));
+  const clusters = evaluateAsNumbers(() => numberOf(managedClusters(scenario)));
   const [fee] = pricesOf(book, priceRegionOf("", {book, scenario}) ?? "", "control-plane/standard");
   return clusters && fee ? {clusters, monthly: clusters * fee.usd * HOURS_PER_MONTH} : undefined;
 }

@@ -1,11 +1,11 @@
 /** Writes the BOM as CSV: the table on screen with one row per line, and nothing else. */
 
 import {type Bom, type BomLine, tierName} from "../bom/bom.js";
-import {type Columns, csvOf} from "../text/columns.js";
+import {type Columns, renderCsv} from "../text/columns.js";
 import type {Currency} from "../text/currency.js";
 
 export function bomCsv({lines, currency}: Bom): string {
-  return csvOf(bomColumns(currency), lines);
+  return renderCsv(bomColumns(currency), lines);
 }
 
 /** Returns the columns of the CSV file, which the order workbook's BOM sheet shares. */

@@ -2,7 +2,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {roleName} from "../catalog/vocabulary.js";
 import {type CostLine, type foldCosts, termOfLine} from "../cost/cost.js";
 import {itemName, kindName, purchasePlace} from "../cost/pricing.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {isOnExistingHosts, isSpread} from "../plan/headline.js";
 import type {Plan} from "../plan/plan.js";
 import {type Columns, column} from "../text/columns.js";
@@ -57,7 +57,7 @@ export function costColumns(plan: Plan, catalog: Catalog): Columns<CostRow> {
 export function explainAmortized({cost}: Plan, catalog: Catalog, headings: readonly string[] = []): string {
   if (!cost || !isSpread(cost)) return "";
   const columns = headings.map((heading) => `"${heading}"`);
-  return say(catalog, "cost-contained", {columns, isOnExistingHosts: isOnExistingHosts(cost)});
+  return formatMessage(catalog, "cost-contained", {columns, isOnExistingHosts: isOnExistingHosts(cost)});
 }
 
 const unitPriceText = (usd: number) => (usd < 10 ? formatUnitPrice(usd) : formatPrice(usd));
@@ -75,5 +75,5 @@ function itemOf({id, kind, item, lineId}: CostLine, {cost, bought, scenario}: Pl
   if (kind !== "transfer") return name;
   const [place = "", flow] = id.split("/"); // the place of the region that it is for, and the flow, such as region3/sync
   const region = scenario.regions[Number(place.replace("region", "")) - 1]?.name ?? place;
-  return say(catalog, `traffic/${flow}`, {item: name, region});
+  return formatMessage(catalog, `traffic/${flow}`, {item: name, region});
 }

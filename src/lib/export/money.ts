@@ -1,9 +1,9 @@
 import type {Catalog} from "../catalog/tables.js";
-import type {GrowthAhead} from "../growth/growth.js";
+import type {GrowthForecast} from "../growth/growth.js";
 import {buildCashFlow, moneyRows} from "../growth/money.js";
 
 /** What is paid for a growing fleet, with its budget where that has been drawn. */
-export interface PaidAhead extends Pick<GrowthAhead, "money" | "payments"> {
+export interface PaidAhead extends Pick<GrowthForecast, "money" | "payments"> {
   readonly budget?: number | undefined;
 }
 

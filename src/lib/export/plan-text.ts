@@ -8,13 +8,13 @@ import type {Catalog} from "../catalog/tables.js";
 import {roleName} from "../catalog/vocabulary.js";
 import {withoutPrice} from "../cost/cost.js";
 import {orderableDiskGiB} from "../cost/disk-size.js";
-import {ownHostsOf, ownHostsWords} from "../cost/own-hosts.js";
+import {checkExistingHostFit, ownHostsWords} from "../cost/own-hosts.js";
 import {regionWords} from "../cost/pricing.js";
 import {answerOf, fleetSentence} from "../growth/headline.js";
 import {findAddedPurchase} from "../growth/money.js";
-import {roomAhead} from "../growth/room.js";
+import {forecastHeadroom} from "../growth/room.js";
 import type {BillLine} from "../model/bill.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {describePricing, hasPrice, headline, managersWords, priceWords, spreadWords} from "../plan/headline.js";
 import {type QuotaLine, quotaLines} from "../plan/open-quotas.js";
 import {hardwareOf, isRunByCloud, type Plan} from "../plan/plan.js";
@@ -147,7 +147,7 @@ function costSection(plan: Plan, catalog: Catalog, forecast: Forecast | undefine
 }
 
 function closestLimitsSection(forecast: Forecast, withNotes = false): string {
-  const {rows} = roomAhead(forecast);
+  const {rows} = forecastHeadroom(forecast);
   const table = closestLimitsTable(rows, forecast.months.at(-1)?.fleet.date);
   const hasSeveral = (forecast.months[0]?.plan.management.clusters ?? 1) > 1;
   const scope =
@@ -160,7 +160,7 @@ function closestLimitsSection(forecast: Forecast, withNotes = false): string {
 
 function detailsText(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecast | undefined): string {
   const convert = (text: string) => convertAmounts(text, bom.currency);
-  const existingHosts = ownHostsOf(plan, catalog);
+  const existingHosts = checkExistingHostFit(plan, catalog);
   return paragraphs(
     forecast && section("Forecast", wrap(fleetSentence(forecast.growth, catalog))),
     forecast && actionPlan(forecast),
@@ -206,7 +206,7 @@ function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency):
   const tiers = optionalTiers(plan, catalog);
   const rows = tiers.map(({name, added, input}) => [
     name,
-    say(catalog, "added", {...added}),
+    formatMessage(catalog, "added", {...added}),
     added.month === undefined ? "" : convertAmounts(formatUsdDelta(added.month), currency),
     Object.entries(input)
       .map(([key, value]) => keepTogether(formatFlag(key as FieldKey, String(value))))
@@ -227,7 +227,11 @@ function otherOptions(plan: Plan, catalog: Catalog): string[] {
   const change = Math.round(managed?.month ?? 0);
   return [
     managed &&
-      say(catalog, "managed-offer", {name: managed.name, less: Math.max(0, -change), more: Math.max(0, change)}),
+      formatMessage(catalog, "managed-offer", {
+        name: managed.name,
+        less: Math.max(0, -change),
+        more: Math.max(0, change)
+      }),
     metrics && `${metrics} (--managed-metrics true --centralize-metrics false).`,
     canary && `${canary.text} (${formatFlag("upgradeFirst", "canary")}).`
   ].flatMap((option) => option || []);
@@ -247,9 +251,9 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   });
 
   const notes = [
-    cost.priceBook === "onprem" && components.length > 1 && say(catalog, "cost-shares"),
+    cost.priceBook === "onprem" && components.length > 1 && formatMessage(catalog, "cost-shares"),
     convertAmounts(spreadWords(plan, catalog), currency),
-    say(catalog, "memo-not-included", {parts: withoutPrice(cost).map(lowerFirst).join("; ")})
+    formatMessage(catalog, "memo-not-included", {parts: withoutPrice(cost).map(lowerFirst).join("; ")})
   ];
   return section(
     "Cost by component",

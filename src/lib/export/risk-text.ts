@@ -1,7 +1,7 @@
 /** Formats the report of `headroom risk --format table`. */
 
 import type {Catalog} from "../catalog/tables.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {type OutcomeWords, resultWords, unitBeside} from "../risk/questions.js";
 import type {Risk} from "../risk/risk.js";
 import {type OutcomeAnswer, outcomeOf} from "../risk/sensitivity.js";
@@ -19,7 +19,7 @@ type FormatValue = (value: number) => string;
 export function riskReport(risk: Risk, answer: OutcomeAnswer, analyzed: OutcomeWords, catalog: Catalog): string {
   const {draws, seed, parameters, tiers, managementClusters} = risk;
   return paragraphs(
-    wrap(say(catalog, "drawn", {draws, seed: String(seed), figures: parameters.length})),
+    wrap(formatMessage(catalog, "drawn", {draws, seed: String(seed), figures: parameters.length})),
     section(
       "Results",
       resultsTable(risk),

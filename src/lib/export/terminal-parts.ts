@@ -4,9 +4,9 @@ import {buildBom} from "../bom/bom.js";
 import {sumLines} from "../bom/groups.js";
 import {type LimitClass, limitSubjectName} from "../catalog/vocabulary.js";
 import {dateText} from "../growth/dates.js";
-import type {GrowthAhead} from "../growth/growth.js";
+import type {GrowthForecast} from "../growth/growth.js";
 import {buildCashFlow, type Money, type MoneyRow, moneyRows} from "../growth/money.js";
-import {actionsOf, actionText} from "../growth/outlook.js";
+import {actionText, scheduleActions} from "../growth/outlook.js";
 import {describeReserveNow, findReservedPlan} from "../growth/reserve.js";
 import {type RoomRow, roomCells} from "../growth/room.js";
 import {hardwareOf, type Plan} from "../plan/plan.js";
@@ -16,7 +16,7 @@ import {formatCount, formatNumber, formatUsd, upperFirst} from "../text/format.j
 import {bulletList, formatTable, section, wrap} from "../text/terminal.js";
 
 /** A forecast, with its P90 budget in USD if that was simulated. */
-export type Forecast = GrowthAhead & {readonly budget?: number | undefined};
+export type Forecast = GrowthForecast & {readonly budget?: number | undefined};
 
 export const limitTypes: Readonly<Record<LimitClass, string>> = {hard: "hard", advice: "soft", policy: "policy"};
 
@@ -32,7 +32,7 @@ export function formatProbability(probability: number): string {
 }
 
 /** Returns the currency in which a report on the forecast shows money. */
-export function currencyOf({growth}: GrowthAhead): Currency {
+export function currencyOf({growth}: GrowthForecast): Currency {
   return displayCurrency(growth.scenario);
 }
 
@@ -44,14 +44,14 @@ export function noticeList(
 }
 
 /** Returns the warnings that growth adds, each with its month. Quota requests are part of the action plan instead. */
-export function forecastWarnings({warnings}: GrowthAhead): {code: string; message: string}[] {
+export function forecastWarnings({warnings}: GrowthForecast): {code: string; message: string}[] {
   return warnings
     .filter(({code}) => code !== "quotas")
     .map(({code, date, message}) => ({code, message: `From ${dateText(date)}: ${message}`}));
 }
 
-export function actionPlan(forecast: GrowthAhead): string {
-  const actions = actionsOf(forecast, forecast.catalog);
+export function actionPlan(forecast: GrowthForecast): string {
+  const actions = scheduleActions(forecast, forecast.catalog);
   const markerWidth = `${actions.length}. `.length;
   const steps = actions.map((action, index) => {
     const text = convertAmounts(actionText(action, forecast.growth.today), currencyOf(forecast));
@@ -79,7 +79,7 @@ export function costTable(forecast: Forecast): string {
 }
 
 /** Formats the cash flow, and the totals that lead from all payments to the TCO. */
-export function paymentsByYear(forecast: GrowthAhead): string {
+export function paymentsByYear(forecast: GrowthForecast): string {
   if (!forecast.money) return "";
 
   const {years, totals} = buildCashFlow(forecast.payments, forecast.money);
@@ -104,7 +104,7 @@ export function describeHardware(plan: Plan, servers = hardwareOf(plan).hosts?.p
  * Returns the "Reserve now" line: the capacity to set aside or the servers to order so that growth is covered.
  * Returns undefined if nothing is reserved for growth, as in a cloud.
  */
-export function reserveNow(forecast: GrowthAhead): string | undefined {
+export function reserveNow(forecast: GrowthForecast): string | undefined {
   const reserve = describeReserveNow(forecast);
   const plan = findReservedPlan(forecast);
   if (!reserve || !plan) return undefined;

@@ -4,7 +4,7 @@ import type {Role} from "../catalog/vocabulary.js";
 import {addChanges, type MachineChange} from "../cost/hardware.js";
 import type {BillLineValues} from "../model/bill.js";
 import {cents, fractionOf, product, sumOfCents, sumOver, sumValues} from "../model/sums.js";
-import {figure, fromScenario, numberOf, placedAt, type Value} from "../model/value.js";
+import {figure, fromScenario, numberOf, type Value, withLocation} from "../model/value.js";
 import {isRunByCloud, type PlanValues} from "../plan/plan.js";
 import {limitUsed, plainUse} from "../sizing/limits.js";
 import {sitesOf} from "./losses.js";
@@ -43,7 +43,7 @@ export function missingInAll(
 ): MissingHardware {
   const total = amounts(isPriced, (amount, unit) => {
     if (!byRole.length) return fromScenario("layout", "No shortfall", unit, 0);
-    const each = byRole.map((role) => placedAt(role.role, role[amount] ?? 0));
+    const each = byRole.map((role) => withLocation(role.role, role[amount] ?? 0));
     return amount === "month"
       ? figure("Total shortfall", unit, sumOfCents, ...each)
       : sumValues("Total shortfall", unit, each);

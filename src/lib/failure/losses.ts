@@ -2,10 +2,10 @@ import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {layoutConstant} from "../model/rows.js";
 import {fractionOf, sumOver, sumValues} from "../model/sums.js";
-import {figure, fromScenario, numberOf, placedAt, type Value} from "../model/value.js";
+import {figure, fromScenario, numberOf, type Value, withLocation} from "../model/value.js";
 import type {PlanValues} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
-import {type Context, contextOf, type PartLoad} from "../sizing/context.js";
+import {createSizingContext, type PartLoad, type SizingContext} from "../sizing/context.js";
 import type {DemandValues} from "../sizing/demand.js";
 import {contextOfPart, subfleetsOf} from "../sizing/environments.js";
 import {hostedClusters} from "../sizing/hosted-control-planes.js";
@@ -83,7 +83,7 @@ function siteLoss(region: string, plan: PlanValues, catalog: Catalog): LossValue
 function managementLoss(part: DemandValues, plan: PlanValues, catalog: Catalog): LossValues {
   const {id, region, clusters, machines} = part;
   const {down, unmanaged} = withHosted(noLoad(), {clusters, machines}, [
-    {clusters, context: contextOfPart(id, plan.management, contextOf(plan.scenario, catalog))}
+    {clusters, context: contextOfPart(id, plan.management, createSizingContext(plan.scenario, catalog))}
   ]);
   return lossOf("management-cluster", id, region, down, unmanaged, plan);
 }
@@ -94,7 +94,7 @@ function regionLoss(region: string, plan: PlanValues, catalog: Catalog): LossVal
   const loadsIn = (regions: typeof management.regions, isHit: (region: (typeof regions)[number]) => boolean) =>
     regions.filter(isHit).map(({name: id, workloadClusters: clusters, machines}) => ({id, clusters, machines}));
   const where = `in other regions, managed from ${region}`;
-  const afar = subfleetsOf(contextOf(plan.scenario, catalog)).map(({context}, index) => {
+  const afar = subfleetsOf(createSizingContext(plan.scenario, catalog)).map(({context}, index) => {
     const {regions} = management.environments?.[index] ?? management;
     const loads = loadsIn(regions, ({name, managedFrom}) => name !== region && managedFrom === region);
     return {loads, clusters: loadOf(where, loads).clusters, context};
@@ -113,7 +113,7 @@ function lossOf(
   unmanaged: PartLoad,
   {scenario}: PlanValues
 ): LossValues {
-  const both = [placedAt("down", down.clusters), placedAt("unmanaged", unmanaged.clusters)];
+  const both = [withLocation("down", down.clusters), withLocation("unmanaged", unmanaged.clusters)];
   const hit = sumValues("Workload clusters down or unmanaged", "clusters", both);
   const all = fromScenario("clusters", "Workload clusters", "clusters", scenario.clusters);
   const clusterShare = figure("Blast radius (share of workload clusters)", "ratio", fractionOf, hit, all);
@@ -137,14 +137,17 @@ const largestOf = (parts: readonly DemandValues[]) =>
 function withHosted(
   down: PartLoad,
   unmanaged: PartLoad,
-  byEnvironment: readonly {readonly clusters: Value; readonly context: Context}[]
+  byEnvironment: readonly {readonly clusters: Value; readonly context: SizingContext}[]
 ): Pick<LossValues, "down" | "unmanaged"> {
   const shares = byEnvironment.flatMap((one) => hostedClusters(one, one.context) ?? []);
   if (!shares.length || numberOf(unmanaged.clusters) === 0) return {down, unmanaged};
   const share = sumValues("Clusters with a hosted control plane", "clusters", shares);
   // A share of the clusters of each class, as whole clusters.
   const hosted = figure("Hosted control planes", "clusters")`round({clusters}${share})`;
-  const all = [placedAt("in the failure domain", down.clusters), placedAt("hosted in the failure domain", hosted)];
+  const all = [
+    withLocation("in the failure domain", down.clusters),
+    withLocation("hosted in the failure domain", hosted)
+  ];
   const others = figure("Workload clusters with their own control planes", "clusters");
   return {
     down: {...down, clusters: sumValues("Workload clusters that go down", "clusters", all)},

@@ -2,11 +2,11 @@ import type {Catalog} from "../catalog/tables.js";
 import type {Role} from "../catalog/vocabulary.js";
 import {changeWords} from "../cost/hardware.js";
 import type {Estimate} from "../model/estimates.js";
-import {say} from "../model/say.js";
-import {type Numbers, numberOf, type Value} from "../model/value.js";
+import {formatMessage} from "../model/say.js";
+import {type Evaluated, numberOf, type Value} from "../model/value.js";
 import type {PlanValues} from "../plan/plan.js";
 import {GLOBAL} from "../scenario/parse.js";
-import type {Fillings} from "../text/fill.js";
+import type {MessageParams} from "../text/fill.js";
 import {formatDuration, formatNumber, formatQuantity} from "../text/format.js";
 import type {MissingHardware, OverLimit} from "./capacity.js";
 import {type FailureScope, failureScopes, type LossValues, losesHosted} from "./losses.js";
@@ -52,8 +52,8 @@ export interface FailureRowValues extends LossValues {
   readonly exceeds: readonly string[];
 }
 
-export type Loss = Numbers<LossValues>;
-export type FailureRow = Numbers<FailureRowValues>;
+export type Loss = Evaluated<LossValues>;
+export type FailureRow = Evaluated<FailureRowValues>;
 
 /** What a plan survives: a row for the worst site, for the largest management cluster, and for each region. */
 export interface Failure {
@@ -70,18 +70,18 @@ export function failureWords(loss: LossValues, consequence: Consequence, plan: P
   const stranded = numberOf(consequence.stranded);
   const time = left && formatDuration(numberOf(consequence.recoveryMinutes.likely));
   const others = scope === "region" && plan.scenario.clusters - dead - left;
-  const part = say(catalog, `failure-part/${scope}`, {id, region});
+  const part = formatMessage(catalog, `failure-part/${scope}`, {id, region});
   const sentence = lossSentence({down: dead, unmanaged: left}, part, catalog, {time, others});
   const alsoLost = [
     ...centralSentences(loss, plan, catalog),
-    ...(losesHosted(loss, plan) ? [say(catalog, "failure-hosted")] : [])
+    ...(losesHosted(loss, plan) ? [formatMessage(catalog, "failure-hosted")] : [])
   ];
-  const staying = stranded > 0 ? [say(catalog, "failure-stranded", {clusters: stranded, region})] : [];
+  const staying = stranded > 0 ? [formatMessage(catalog, "failure-stranded", {clusters: stranded, region})] : [];
   const {sentences, takes, exceeds} = takeoverWords(loss, consequence, plan, catalog);
   return {
     message: [sentence, ...alsoLost, ...sentences, ...staying].join(" "),
     stops: [
-      say(catalog, dead || left ? "stops/some" : "stops/none", {down: dead, unmanaged: left}),
+      formatMessage(catalog, dead || left ? "stops/some" : "stops/none", {down: dead, unmanaged: left}),
       ...alsoLost,
       ...staying
     ],
@@ -94,10 +94,10 @@ export function lossSentence(
   {down, unmanaged}: {readonly down: number; readonly unmanaged: number},
   part: string,
   catalog: Catalog,
-  more: Fillings = {}
+  more: MessageParams = {}
 ): string {
   const what = down ? (unmanaged ? "both" : "down") : unmanaged ? "unmanaged" : "none";
-  return say(catalog, `failure-loss/${what}`, {part, down, unmanaged, ...more});
+  return formatMessage(catalog, `failure-loss/${what}`, {part, down, unmanaged, ...more});
 }
 
 /** What stands in the first region for all of them. */
@@ -106,11 +106,11 @@ function centralSentences({scope, region}: LossValues, {bill, scenario}: PlanVal
   const first = scenario.regions[0]?.name;
   const roles = bill.filter((line) => line.region === GLOBAL).map(({role}) => role);
   const hasMetrics = !roles.every(isOfFleetController);
-  if (region !== first) return hasMetrics ? [say(catalog, "failure-metrics-elsewhere", {first, region})] : [];
+  if (region !== first) return hasMetrics ? [formatMessage(catalog, "failure-metrics-elsewhere", {first, region})] : [];
   const isFar = scenario.regions.length > 1;
   return [
-    ...(isFar && roles.some(isOfFleetController) ? [say(catalog, "failure-fleet-controller")] : []),
-    ...(hasMetrics ? [say(catalog, "failure-metrics")] : [])
+    ...(isFar && roles.some(isOfFleetController) ? [formatMessage(catalog, "failure-fleet-controller")] : []),
+    ...(hasMetrics ? [formatMessage(catalog, "failure-metrics")] : [])
   ];
 }
 
@@ -132,12 +132,12 @@ function takeoverWords(loss: LossValues, consequence: Consequence, plan: PlanVal
   const sentences = [
     ...(outcome !== "goes-on" || scope === "site" ? [`takeover/${outcome}${isTaken && isAnew ? "/anew" : ""}`] : []),
     ...(exceeds.length && !isBeyond ? ["takeover-limits"] : [])
-  ].map((id) => say(catalog, id, told));
-  return {sentences, takes: say(catalog, `takes/${outcome}`, told), exceeds};
+  ].map((id) => formatMessage(catalog, id, told));
+  return {sentences, takes: formatMessage(catalog, `takes/${outcome}`, told), exceeds};
 }
 
 /** What it takes, and what that costs a month; larger machines may do without more nodes. */
-function hardwareOf({nodes, vcpu, memoryGiB, machines, month}: MissingHardware, catalog: Catalog): Fillings {
+function hardwareOf({nodes, vcpu, memoryGiB, machines, month}: MissingHardware, catalog: Catalog): MessageParams {
   const amounts = [
     [nodes, "nodes"],
     [vcpu, "vCPU"],
@@ -155,12 +155,14 @@ export function survivedSentence(failure: Pick<Failure, "rows">, catalog: Catalo
   const worst = failureScopes.map((scope) => worstFailure(failure, scope));
   const overLimit = worst
     .filter(limitsExceeded)
-    .map((row) => say(catalog, "survives/beyond", {scope: scopeWords[row.scope], limits: row.exceeds.join(", and ")}));
-  const warning = overLimit.length ? [say(catalog, "survives/not-redundant")] : [];
+    .map((row) =>
+      formatMessage(catalog, "survives/beyond", {scope: scopeWords[row.scope], limits: row.exceeds.join(", and ")})
+    );
+  const warning = overLimit.length ? [formatMessage(catalog, "survives/not-redundant")] : [];
 
   const verdicts = (["no", "more", "yes"] as const).flatMap((verdict) => {
     const scopes = worst.filter((row) => judgeTolerance(row) === verdict).map(({scope}) => scopeWords[scope]);
-    return scopes.length ? say(catalog, `survives/${verdict}`, {scopes}) : [];
+    return scopes.length ? formatMessage(catalog, `survives/${verdict}`, {scopes}) : [];
   });
 
   return [...warning, ...overLimit, ...verdicts].join(" ");
@@ -173,13 +175,14 @@ export function survivedSentence(failure: Pick<Failure, "rows">, catalog: Catalo
 export function describeRedundancyGap(failure: Pick<Failure, "rows">, catalog: Catalog): string {
   const row = worstFailure(failure, "management-cluster");
   const overLimit = ({scope, exceeds}: FailureRow) =>
-    say(catalog, "redundancy/limits", {scope: scopeWords[scope], limits: exceeds.join(", and ")});
+    formatMessage(catalog, "redundancy/limits", {scope: scopeWords[scope], limits: exceeds.join(", and ")});
 
-  if (row.down.clusters > 0) return say(catalog, "redundancy/hosted", {down: row.down.clusters});
+  if (row.down.clusters > 0) return formatMessage(catalog, "redundancy/hosted", {down: row.down.clusters});
   if (row.outcome === "restored")
-    return say(catalog, "redundancy/restore", {time: formatDuration(row.recoveryMinutes.likely)});
+    return formatMessage(catalog, "redundancy/restore", {time: formatDuration(row.recoveryMinutes.likely)});
   if (row.outcome === "beyond-limits" || limitsExceeded(row)) return overLimit(row);
-  if (row.outcome === "taken-over-with-more") return say(catalog, "redundancy/hardware", {vcpu: row.missing.vcpu});
+  if (row.outcome === "taken-over-with-more")
+    return formatMessage(catalog, "redundancy/hardware", {vcpu: row.missing.vcpu});
 
   const region = worstFailure(failure, "region");
   return limitsExceeded(region) ? overLimit(region) : "";
@@ -205,11 +208,11 @@ export function shortFailure(failure: FailureRow, catalog: Catalog): string {
   const hasOthers = outcome !== "goes-on" || (scope === "region" && clusterShare < 1);
   const time = formatDuration(recoveryMinutes.likely);
   const said = [
-    down.clusters > 0 && say(catalog, "after-failure/down", {clusters: down.clusters}),
-    unmanaged.clusters > 0 && say(catalog, "after-failure/unmanaged", {clusters: unmanaged.clusters, time}),
-    !clusterShare && say(catalog, "after-failure/none"),
-    hasOthers && say(catalog, `after-failure/${outcome}`, {limits: limitsExceeded(failure)}),
-    failure.stops.includes(say(catalog, "failure-metrics")) && say(catalog, "after-failure/metrics")
+    down.clusters > 0 && formatMessage(catalog, "after-failure/down", {clusters: down.clusters}),
+    unmanaged.clusters > 0 && formatMessage(catalog, "after-failure/unmanaged", {clusters: unmanaged.clusters, time}),
+    !clusterShare && formatMessage(catalog, "after-failure/none"),
+    hasOthers && formatMessage(catalog, `after-failure/${outcome}`, {limits: limitsExceeded(failure)}),
+    failure.stops.includes(formatMessage(catalog, "failure-metrics")) && formatMessage(catalog, "after-failure/metrics")
   ];
   return said.filter(Boolean).join("; ");
 }

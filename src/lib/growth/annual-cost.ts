@@ -6,7 +6,7 @@ import {inWholeUsd} from "../cost/cost.js";
 import {MONTHS_PER_YEAR} from "../model/sums.js";
 import type {Currency} from "../text/currency.js";
 import {monthlyDepreciation} from "./depreciation.js";
-import type {GrowthAhead} from "./growth.js";
+import type {GrowthForecast} from "./growth.js";
 import type {GrowthMonth} from "./inventory.js";
 import {findAddedPurchase, type Money, roundDepreciation} from "./money.js";
 import {describePaymentPeriod} from "./purchases.js";
@@ -32,7 +32,7 @@ export interface CostForecast {
 }
 
 /** Returns the cost of each calendar year, or `undefined` without prices. The first year includes the upfront payment. */
-export function forecastCost({months, payments, money, catalog}: GrowthAhead): CostForecast | undefined {
+export function forecastCost({months, payments, money, catalog}: GrowthForecast): CostForecast | undefined {
   if (!money) return undefined;
 
   const paidMonths = new Map(groups(months.slice(0, -1), ({fleet}) => yearOf(fleet.date)));

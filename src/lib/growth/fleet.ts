@@ -4,7 +4,7 @@ import type {ClusterClass, Milestone} from "../scenario/field-kinds.js";
 import {fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
 import {ASSUMED_PERCENT, type GrowthKey} from "../scenario/growth-fields.js";
 import {completeScenario} from "../scenario/scenario.js";
-import {atClusters} from "../sizing/management.js";
+import {scaleScenario} from "../sizing/management.js";
 import {addDays, addMonths, daysBetween, firstOfNextMonth, monthsUntil} from "./dates.js";
 
 /** What a scenario's growth comes to; `step` is for how many months a purchase is made. */
@@ -25,7 +25,7 @@ export interface Growth {
 }
 
 /** @param today ISO date from the caller, as the model has no clock */
-export function growthFrom(scenario: Scenario, today: string): Growth {
+export function resolveGrowthSettings(scenario: Scenario, today: string): Growth {
   const start = scenario.start === "auto" ? firstOfNextMonth(readyOn(scenario, today)) : scenario.start;
   const {clusters, to, by, growthPercent, mode, per, machinesPercent, clustersNumber, machinesNumber} = scenario;
   const {milestones, leadMonths, leadDays, purchaseMonths: step} = scenario;
@@ -43,7 +43,7 @@ export function growthFrom(scenario: Scenario, today: string): Growth {
 
 /** Returns a scenario that names its start month, so that its deadlines stay the same whenever it is opened. */
 export function withStartPinned(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput {
-  return {...input, start: growthFrom(completeScenario(input, catalog), today).start};
+  return {...input, start: resolveGrowthSettings(completeScenario(input, catalog), today).start};
 }
 
 /** The day on which servers are there that are ordered today; in a cloud nothing has a lead time. */
@@ -77,7 +77,7 @@ export function fromFirstMilestone(input: ScenarioInput, today: string): Scenari
   return {...input, clusters, ...(machines && {machines}), ...(isAhead && {start: date})};
 }
 
-export interface Fleet {
+export interface MonthlyFleet {
   readonly month: number;
   readonly date: string;
   readonly clusters: number;
@@ -100,11 +100,11 @@ interface Wanted {
  * are of uneven length. Before the first milestone it comes from the scenario's fleet on the start date, unless a
  * milestone lies there or before; after the last one it stays.
  */
-export function growthAt(month: number, growth: Growth): Fleet {
+export function fleetAtMonth(month: number, growth: Growth): MonthlyFleet {
   const date = addMonths(growth.start, month);
   const wanted = wantedAt(month, date, growth);
   const clusters = within(fields.clusters, Math.round(wanted.clusters));
-  const followed = atClusters(growth.scenario, clusters);
+  const followed = scaleScenario(growth.scenario, clusters);
   const asked = wanted.machines === undefined ? followed.machines : Math.round(wanted.machines);
   const machines = within({min: clusters, max: fields.machines.max}, asked);
   return {
@@ -117,11 +117,11 @@ export function growthAt(month: number, growth: Growth): Fleet {
   };
 }
 
-export function isNoLarger(fleet: Pick<Fleet, "clusters" | "machines">, other: typeof fleet): boolean {
+export function isNoLarger(fleet: Pick<MonthlyFleet, "clusters" | "machines">, other: typeof fleet): boolean {
   return fleet.clusters <= other.clusters && fleet.machines <= other.machines;
 }
 
-export type FleetSize = Pick<Fleet, "clusters" | "machines" | "classes">;
+export type FleetSize = Pick<MonthlyFleet, "clusters" | "machines" | "classes">;
 
 export function scenarioAt(scenario: Scenario, {clusters, machines, classes}: FleetSize): Scenario {
   return {...scenario, clusters, machines, classes};
@@ -131,7 +131,7 @@ export function scenarioAt(scenario: Scenario, {clusters, machines, classes}: Fl
 function classesOf(
   scenario: Scenario,
   followed: Scenario,
-  {clusters, machines}: Pick<Fleet, "clusters" | "machines">
+  {clusters, machines}: Pick<MonthlyFleet, "clusters" | "machines">
 ): readonly ClusterClass[] {
   if (clusters === scenario.clusters && machines === scenario.machines) return scenario.classes;
   return machines === followed.machines ? followed.classes : [];
@@ -195,7 +195,7 @@ export interface Deadline {
 
 /** The deadline of what a fleet's month brings. In a cloud nothing has a lead time: it is started when it is needed. */
 export function deadlineOf(
-  {month, date}: Pick<Fleet, "month" | "date">,
+  {month, date}: Pick<MonthlyFleet, "month" | "date">,
   {settings, scenario, today}: Growth
 ): Deadline {
   const lead =

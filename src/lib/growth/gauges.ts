@@ -5,18 +5,18 @@ import {tierGroups} from "../catalog/vocabulary.js";
 import {filled, type HostUse, loadIn, ownHostsIn, usesOn} from "../cost/own-hosts.js";
 import {pricingFor} from "../cost/pricing.js";
 import {hostOf} from "../cost/servers.js";
-import {once} from "../model/once.js";
-import {say} from "../model/say.js";
-import {inNumbers} from "../model/value.js";
+import {memoize} from "../model/once.js";
+import {formatMessage} from "../model/say.js";
+import {evaluateAsNumbers} from "../model/value.js";
 import {nodesNeeded} from "../plan/capacity.js";
-import {largestManaged, type Plan, plan} from "../plan/plan.js";
-import {contextOf, limitRowOf} from "../sizing/context.js";
+import {largestClusterDemand, type Plan, plan} from "../plan/plan.js";
+import {createSizingContext, limitRowOf} from "../sizing/context.js";
 import {contextOfPart} from "../sizing/environments.js";
 import {hostedLoads} from "../sizing/hosted-control-planes.js";
 import type {OwnNodes} from "../sizing/own-nodes.js";
-import type {Fillings} from "../text/fill.js";
+import type {MessageParams} from "../text/fill.js";
 import {formatQuantity, lowerFirst, toThreeDigits} from "../text/format.js";
-import {type Amount, type Holdings, isShort, needsOf} from "./inventory.js";
+import {type Amount, type Inventory, isShort, requiredInventory} from "./inventory.js";
 
 export interface Gauge {
   /** "hosts/memoryGiB", "machines/platform", or the id of a limit. */
@@ -25,7 +25,7 @@ export interface Gauge {
   readonly part: string;
   /** Its sentences are `room/KIND`, `room-note/KIND` and `room-lack/KIND`. */
   readonly kind: "hosts" | "apart" | "objects" | "machines" | "limit" | "quota" | "account" | "size";
-  readonly words: Fillings;
+  readonly words: MessageParams;
   readonly unit: string;
   readonly used: number;
   /** Undefined where rules of sizing decide: it is then what the largest fleet uses that fits. */
@@ -36,12 +36,12 @@ export interface Gauge {
 const units: Record<string, string> = {nodes: "", vcpu: "vCPU", memoryGiB: "GiB", storageGB: "GB", objectTB: "TB"};
 
 /** Machines leave gaps on hosts: where they do not fit though no sum is too large, the fullest resource is short. */
-function onHosts(uses: readonly HostUse[], areShort: boolean, region: string, words: Fillings, catalog: Catalog) {
+function onHosts(uses: readonly HostUse[], areShort: boolean, region: string, words: MessageParams, catalog: Catalog) {
   const fullest = greatest(uses, filled);
   return uses.map(
     (use): Gauge => ({
       ...{id: `hosts/${use.of}`, part: region, kind: use.of === "hosts" ? "apart" : "hosts"},
-      words: {...words, resource: say(catalog, `own-hosts/${use.of}`, {members: use.used})},
+      words: {...words, resource: formatMessage(catalog, `own-hosts/${use.of}`, {members: use.used})},
       ...{unit: units[use.of] ?? use.of, used: use.used, capacity: use.capacity},
       isShort: areShort && (use === fullest || use.used > use.capacity)
     })
@@ -49,7 +49,7 @@ function onHosts(uses: readonly HostUse[], areShort: boolean, region: string, wo
 }
 
 /** Of the hosts one has, with so many added in each region. */
-export function ownHostGauges(planned: Plan, added: Holdings["hosts"], catalog: Catalog): Gauge[] {
+export function ownHostGauges(planned: Plan, added: Inventory["hosts"], catalog: Catalog): Gauge[] {
   return ownHostsIn(planned, catalog, added).flatMap(({region, uses, fitsWithOneLost}, _, all) =>
     onHosts(uses, !fitsWithOneLost, region, {region: all.length > 1 && region}, catalog)
   );
@@ -67,13 +67,13 @@ export function objectGauges(planned: Plan, catalog: Catalog): Gauge[] {
 }
 
 /** Of servers that were bought; object storage has hard drives in some of them, or takes of their disks. */
-export function serverGauges(planned: Plan, standing: Holdings, catalog: Catalog): Gauge[] {
+export function serverGauges(planned: Plan, standing: Inventory, catalog: Catalog): Gauge[] {
   const pricing = pricingFor(planned.scenario, catalog);
   return (planned.cost?.hosts ?? []).flatMap(({region, server, reserve, hosts, drives}) => {
     const [servers = 0, withDrives = 0] = [standing.hosts?.get(region), standing.drives.get(region)];
     if (!pricing) return [];
     if (!servers) return onHosts([{of: "hosts", used: hosts.plan, capacity: 0}], true, region, {region}, catalog); // with a new management cluster
-    const host = inNumbers(() => hostOf(pricing, server, true));
+    const host = evaluateAsNumbers(() => hostOf(pricing, server, true));
     const load = loadIn(region, planned, pricing);
     const storageGB = load.storageGB + (withDrives ? 0 : Math.round(1000 * load.objectTB));
     const uses = usesOn([{...host, hosts: servers - reserve}], {...load, storageGB});
@@ -110,17 +110,17 @@ function askedOf(tier: TierId, of: Amount, {platform, bill}: Plan, standing: Rea
 }
 
 function onMachines(tier: TierId, of: string, used: number, isShort: boolean, planned: Plan, catalog: Catalog): Gauge {
-  const [machines, resource] = [say(catalog, `machines/${tier}`), say(catalog, `own-hosts/${of}`)];
+  const [machines, resource] = [formatMessage(catalog, `machines/${tier}`), formatMessage(catalog, `own-hosts/${of}`)];
   const words = {machines, resource, percent: tier === "platform" && planned.scenario.headroomPercent};
   const unit = units[of] ?? of; // what is counted is its own unit
   return {id: `machines/${tier}`, part: of, kind: "machines", words, unit, used, capacity: undefined, isShort};
 }
 
 /** Of the machines of each tier, where these are bought or room is reserved for them. */
-export function machineGauges(planned: Plan, standing: Holdings, catalog: Catalog): Gauge[] {
+export function machineGauges(planned: Plan, standing: Inventory, catalog: Catalog): Gauge[] {
   const {counted} = standing;
   if (!counted.length) return [];
-  const needed = needsOf(planned, catalog);
+  const needed = requiredInventory(planned, catalog);
   const there = standing.roles.size ? standing : needed; // a control plane that a cloud runs may be all that stands
   const held = [...there.roles.values()].filter((one) => counted.some((of) => one[of] > 0)); // not what a later month brings
   const tiers = new Set(held.map(({role}) => tierOfRole(role)));
@@ -131,7 +131,7 @@ export function machineGauges(planned: Plan, standing: Holdings, catalog: Catalo
   );
   return Array.from(tiers).flatMap((tier) => {
     if (tier === "hosted-control-planes") return hostedGauges(planned, grown.includes(tier), catalog);
-    const total = ({roles}: Holdings, of: Amount) =>
+    const total = ({roles}: Inventory, of: Amount) =>
       sum(roles.values(), (holding) => (carrierOf(holding.role, tiers) === tier ? holding[of] : 0));
     const sizes = counted
       .filter((of) => of !== "nodes" && total(there, of) > 0)
@@ -146,8 +146,9 @@ export function machineGauges(planned: Plan, standing: Holdings, catalog: Catalo
 
 /** Nodes of hosted control planes run out of pods or volumes as well; what fills most of them is short, and stands first. */
 function hostedGauges(planned: Plan, isShort: boolean, catalog: Catalog): Gauge[] {
-  const contextAt = (id: string) => contextOfPart(id, planned.management, contextOf(planned.scenario, catalog));
-  const loads = inNumbers(() =>
+  const contextAt = (id: string) =>
+    contextOfPart(id, planned.management, createSizingContext(planned.scenario, catalog));
+  const loads = evaluateAsNumbers(() =>
     planned.demand.managementClusters.flatMap((one) => hostedLoads(one, contextAt(one.id)))
   );
   const total = (key: "used" | "nodes", of: string) => sum(loads, (load) => (load.of === of ? load[key] : 0));
@@ -157,7 +158,7 @@ function hostedGauges(planned: Plan, isShort: boolean, catalog: Catalog): Gauge[
 }
 
 /** Returns the tables without the rule that runs a small fleet's platform on the control plane nodes. */
-const withWorkersAtAnySize = once(
+const withWorkersAtAnySize = memoize(
   (catalog: Catalog): Catalog => ({
     ...catalog,
     rules: catalog.rules.map((rule) => (rule.id === "usual-fleet-clusters" ? {...rule, value: 0} : rule))
@@ -222,7 +223,7 @@ export function accountGauges(planned: Plan): Gauge[] {
 
 /** Of the size of management clusters, which may ask for more of them before any limit does. */
 export function sizeGauge(planned: Plan, isShort: boolean): Gauge {
-  const used = largestManaged(planned)?.clusters ?? 0;
+  const used = largestClusterDemand(planned)?.clusters ?? 0;
   const words = {several: planned.management.clusters > 1};
   return {id: "size", part: "", kind: "size", words, unit: "clusters", used, capacity: undefined, isShort};
 }

@@ -5,7 +5,7 @@ import type {TierId} from "../catalog/vocabulary.js";
 import type {Scenario} from "../scenario/fields.js";
 import {formatCount, tierName} from "../text/format.js";
 import {dateText} from "./dates.js";
-import {type Fleet, growthAt, growthFrom} from "./fleet.js";
+import {fleetAtMonth, type MonthlyFleet, resolveGrowthSettings} from "./fleet.js";
 
 /** One month of the path with the outcome of its plan. */
 export interface PlannedMonth {
@@ -23,9 +23,9 @@ export interface PathEvent extends PlannedMonth {
 }
 
 /** Returns the fleet of each month up to the planning horizon. It plans nothing, so it is fast enough for every frame. */
-export function growthPath(scenario: Scenario, today: string): Fleet[] {
-  const growth = growthFrom(scenario, today);
-  return range(growth.settings.horizon + 1).map((month) => growthAt(month, growth));
+export function growthPath(scenario: Scenario, today: string): MonthlyFleet[] {
+  const growth = resolveGrowthSettings(scenario, today);
+  return range(growth.settings.horizon + 1).map((month) => fleetAtMonth(month, growth));
 }
 
 /** Returns the first month, the last month, and each month between them in which something changes. */

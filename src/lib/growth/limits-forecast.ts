@@ -1,11 +1,11 @@
 /** Summarizes a forecast for the Limits page. The result holds only data, because it comes from a worker. */
 
 import {hardwareOf} from "../plan/plan.js";
-import type {GrowthAhead} from "./growth.js";
+import type {GrowthForecast} from "./growth.js";
 import {fleetSentence} from "./headline.js";
 import type {LimitAhead} from "./limits.js";
-import {type Action, actionsOf} from "./outlook.js";
-import {type RoomRow, roomAhead} from "./room.js";
+import {type Action, scheduleActions} from "./outlook.js";
+import {forecastHeadroom, type RoomRow} from "./room.js";
 
 export interface ForecastMonth {
   /** The number of months since the start. */
@@ -41,7 +41,7 @@ export interface LimitsForecast {
 
 const orderKinds: readonly Action["kind"][] = ["order", "reserve", "management-clusters"];
 
-export function forecastLimits(ahead: GrowthAhead): LimitsForecast {
+export function forecastLimits(ahead: GrowthForecast): LimitsForecast {
   const months = ahead.months.map(({fleet, plan, paid}): ForecastMonth => {
     const {vcpu, memoryGiB} = hardwareOf(plan);
     return {
@@ -71,7 +71,7 @@ export function forecastLimits(ahead: GrowthAhead): LimitsForecast {
     growth: fleetSentence(ahead.growth, ahead.catalog),
     months,
     limits,
-    resources: roomAhead(ahead).rows,
-    orders: actionsOf(ahead, ahead.catalog).filter(({kind}) => orderKinds.includes(kind))
+    resources: forecastHeadroom(ahead).rows,
+    orders: scheduleActions(ahead, ahead.catalog).filter(({kind}) => orderKinds.includes(kind))
   };
 }

@@ -2,7 +2,7 @@ import {sum} from "d3-array";
 import type {AddedPurchase} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
 import {inWholeUsd, lacksLicences, paidOnce, tcoLabel} from "../cost/cost.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {sumOfCents} from "../model/sums.js";
 import type {Plan} from "../plan/plan.js";
 import {formatCount} from "../text/format.js";
@@ -124,7 +124,7 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
   const lastMonth = Math.round(money.lastMonth);
   const buysUpfront = money.atStart > money.ownAtStart;
 
-  const included = say(catalog, "money/total-includes", {
+  const included = formatMessage(catalog, "money/total-includes", {
     depreciation: roundDepreciation(money),
     laterHardware: money.isOnHosts && later,
     laterTerms: !money.isOnHosts && later
@@ -143,7 +143,7 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
     included,
     budget
   };
-  const text = (id: string) => say(catalog, `money/${id}`, fillings);
+  const text = (id: string) => formatMessage(catalog, `money/${id}`, fillings);
 
   const tcoNotes = budget ? [text("total-note"), text("budget")] : [text("total-note")];
   return [

@@ -1,8 +1,8 @@
 import {ascending, least, max, rollups, sort, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {hasKnownHosts, type OwnHosts, ownHostsOf} from "../cost/own-hosts.js";
-import {say} from "../model/say.js";
-import {addLazy} from "../model/value.js";
+import {checkExistingHostFit, hasKnownHosts, type OwnHosts} from "../cost/own-hosts.js";
+import {formatMessage} from "../model/say.js";
+import {defineLazyProperties} from "../model/value.js";
 import {orderWords} from "../plan/headline.js";
 import {hardwareOf, type Plan} from "../plan/plan.js";
 import {contractEnd} from "../plan/version-notices.js";
@@ -12,17 +12,17 @@ import {limitRowOf} from "../sizing/context.js";
 import {limitUsed} from "../sizing/limits.js";
 import {ownNodesOf} from "../sizing/own-nodes.js";
 import {dayText, monthText} from "../text/dates.js";
-import type {Fillings} from "../text/fill.js";
+import type {MessageParams} from "../text/fill.js";
 import {toSentenceCase} from "../text/sentence-case.js";
 import {dateText} from "./dates.js";
 import {arrivalOf, type Deadline, isGrowing} from "./fleet.js";
-import {type GrowthAhead, growthOf} from "./growth.js";
+import {forecastGrowth, type GrowthForecast} from "./growth.js";
 import {isDueOnDelivery, purchaseWords} from "./headline.js";
 import {type GrowthMonth, inCents} from "./inventory.js";
 import type {Money} from "./money.js";
 import {dueDate, type GrowthPurchase, isDueNow} from "./purchases.js";
-import {roomAhead} from "./room.js";
-import {roomOf, type Shortage} from "./room-ends.js";
+import {forecastHeadroom} from "./room.js";
+import {createHeadroomSearch, type Shortage} from "./room-ends.js";
 
 /** vCPU, GiB of memory and GB of disk. */
 export interface Size {
@@ -65,7 +65,7 @@ export interface Outlook {
 }
 
 export function outlookOf(
-  {months, purchases, money}: Pick<GrowthAhead, "months" | "purchases" | "money">,
+  {months, purchases, money}: Pick<GrowthForecast, "months" | "purchases" | "money">,
   catalog: Catalog
 ): Outlook {
   const reservedIn = ({fleet}: GrowthMonth) => purchases.findLast(({month}) => month <= fleet.month)?.reserved?.after;
@@ -88,8 +88,8 @@ export function outlookOf(
 }
 
 function hostsAhead(months: readonly GrowthMonth[], catalog: Catalog): Outlook["hosts"] {
-  const now = months[0] && ownHostsOf(months[0].plan, catalog);
-  const full = now && months.find(({plan}) => !ownHostsOf(plan, catalog)?.fitsWithOneLost);
+  const now = months[0] && checkExistingHostFit(months[0].plan, catalog);
+  const full = now && months.find(({plan}) => !checkExistingHostFit(plan, catalog)?.fitsWithOneLost);
   return now && {...now, tooFewFrom: full?.fleet.date};
 }
 
@@ -100,7 +100,7 @@ function outlookMonth(
 ): OutlookMonth {
   const {vcpu, memoryGiB, storageGB} = hardwareOf(plan);
   const planned = {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, storageGB: Math.round(storageGB.plan)};
-  const has = ownHostsOf(plan, catalog)?.free ?? ownNodesSize(plan) ?? reserved ?? planned;
+  const has = checkExistingHostFit(plan, catalog)?.free ?? ownNodesSize(plan) ?? reserved ?? planned;
   const fullest = plan.limits.find(({id}) => limitRowOf(id, catalog).mend !== "flags");
   return {
     date,
@@ -154,16 +154,16 @@ interface Task {
   readonly kind: Action["kind"];
   readonly id?: string;
   readonly at: Omit<Deadline, "month">;
-  readonly words: Fillings;
+  readonly words: MessageParams;
   /** Its reason, where room runs out without it. */
   readonly shortage?: Shortage | undefined;
   readonly path?: string;
 }
 
 /** All that a growing fleet asks one to do, the next first: for the first page, the memo, the order list and the files alike. */
-export function actionsOf(ahead: GrowthAhead, catalog: Catalog): Action[] {
+export function scheduleActions(ahead: GrowthForecast, catalog: Catalog): Action[] {
   const {scenario, start, today} = ahead.growth;
-  const {shortagesIn, supplies} = roomOf(ahead);
+  const {shortagesIn, supplies} = createHeadroomSearch(ahead);
   const isLater = ({kind}: Shortage) => kind !== "quota"; // a full etcd takes no change
   const shortages = sort(
     ahead.months.flatMap((_, month) => shortagesIn(month)),
@@ -182,7 +182,7 @@ export function actionsOf(ahead: GrowthAhead, catalog: Catalog): Action[] {
     ...upgrades(ahead)
   ];
   const actions = tasks.map(({kind, id = kind, at: {date, orderBy, late}, words, shortage, path = ""}) => {
-    const why = shortage ? shortageWords(shortage, catalog) : say(catalog, `reason/${id}`, words);
+    const why = shortage ? shortageWords(shortage, catalog) : formatMessage(catalog, `reason/${id}`, words);
     const isFirst = date === start && !shortage;
     const isOrdered = kind === "order" && id !== "objects" && id !== "nodes" && isDueNow(orderBy, today);
     const arrival = isOrdered && arrivalOf(scenario, today);
@@ -192,8 +192,8 @@ export function actionsOf(ahead: GrowthAhead, catalog: Catalog): Action[] {
       date: max([orderBy, today]) ?? today,
       neededBy: date,
       late,
-      what: say(catalog, `action/${id}`, words),
-      why: say(catalog, "reason/late", {why, arrival: delivery, isWaiting: isFirst && Boolean(delivery)}),
+      what: formatMessage(catalog, `action/${id}`, words),
+      why: formatMessage(catalog, "reason/late", {why, arrival: delivery, isWaiting: isFirst && Boolean(delivery)}),
       reason: shortage?.reason ?? "",
       path
     };
@@ -203,7 +203,7 @@ export function actionsOf(ahead: GrowthAhead, catalog: Catalog): Action[] {
 
 /** "memory runs out in September 2027, beyond 108 clusters". */
 export function shortageWords({lack, clusters, month, date}: Shortage, catalog: Catalog): string {
-  return say(catalog, "reason/shortage", {lack, clusters, date: month && dateText(date)});
+  return formatMessage(catalog, "reason/shortage", {lack, clusters, date: month && dateText(date)});
 }
 
 /** Formats an action and its reason on one line, without a final period: "Now: Reserve 44 vCPU. Required today for 60 clusters". */
@@ -220,7 +220,7 @@ const on = (date: string) => ({date, orderBy: date, late: false});
 const pathAt = (month: number) => `growth.${month}.bought.totals.vcpu.plan`;
 
 /** In a cloud what the start takes is no purchase of the growth. */
-function started({months: [now], purchases}: GrowthAhead): Task[] {
+function started({months: [now], purchases}: GrowthForecast): Task[] {
   if (!now?.plan.bought || purchases[0]?.month === 0) return [];
   const {date, clusters} = now.fleet;
   const words = {what: orderWords(now.plan.bought), clusters};
@@ -228,7 +228,7 @@ function started({months: [now], purchases}: GrowthAhead): Task[] {
 }
 
 /** What takes a shortage away, where no purchase does. */
-function mended(shortage: Shortage, ahead: GrowthAhead, purchases: readonly GrowthPurchase[]): Task[] {
+function mended(shortage: Shortage, ahead: GrowthForecast, purchases: readonly GrowthPurchase[]): Task[] {
   const {kind, month, date} = shortage;
   const {growth, months, catalog} = ahead;
   const {plan, fleet} = months[month] as GrowthMonth;
@@ -256,11 +256,15 @@ function mended(shortage: Shortage, ahead: GrowthAhead, purchases: readonly Grow
       {kind: "management-clusters", id, at: on(date), words, shortage, path: `growth.${month}.management.clusters`}
     ];
   }
-  const changes = roomOf(ahead).supplies.hardware.find((supply) => supply.month === month)?.changes;
+  const changes = createHeadroomSearch(ahead).supplies.hardware.find((supply) => supply.month === month)?.changes;
   if (changes)
     return changes.map(({own, what, of}): Task => {
       const tier = own.role === "worker" ? "platform" : own.role;
-      const words = {what, machines: say(catalog, `machines/${tier}`), resource: say(catalog, `own-hosts/${of}`)};
+      const words = {
+        what,
+        machines: formatMessage(catalog, `machines/${tier}`),
+        resource: formatMessage(catalog, `own-hosts/${of}`)
+      };
       const isFirst = changes.length === 1 || shortage.reason === `machines/${tier}`;
       return {kind: "order", id: "nodes", at: on(date), words, shortage: isFirst ? shortage : undefined};
     });
@@ -270,7 +274,7 @@ function mended(shortage: Shortage, ahead: GrowthAhead, purchases: readonly Grow
 }
 
 /** Hosts that are added at the start are an order beside the room that is reserved. */
-function bought(purchase: GrowthPurchase, ahead: GrowthAhead, shortages: readonly Shortage[]): Task[] {
+function bought(purchase: GrowthPurchase, ahead: GrowthForecast, shortages: readonly Shortage[]): Task[] {
   const {month, reserved, hosts} = purchase;
   const {growth, months, catalog} = ahead;
   const {plan, fleet} = months[month] as GrowthMonth;
@@ -288,14 +292,14 @@ function bought(purchase: GrowthPurchase, ahead: GrowthAhead, shortages: readonl
   if (month || !reserved) return [task(kind, purchaseWords(purchase, catalog), shortage)];
   const what = purchaseWords({...purchase, hosts: []}, catalog);
   const lasts = !words.isKnown && purchase.lastsTo > 0 && dateText(months[purchase.lastsTo]?.fleet.date ?? "");
-  const fits = ownHostsOf(plan, catalog)?.fitsWithOneLost === true;
+  const fits = checkExistingHostFit(plan, catalog)?.fitsWithOneLost === true;
   const growthWords = describeReservedGrowth(purchase, months);
   const room = {...task("reserve", what), words: {...words, ...growthWords, what, lasts, fits}};
   return hosts.length ? [task("order", purchaseWords(purchase, catalog), shortage), room] : [room];
 }
 
 /** Returns the placeholders that explain why the first reservation exceeds today's hardware, or none if it does not. */
-function describeReservedGrowth({reserved, lastsTo}: GrowthPurchase, months: readonly GrowthMonth[]): Fillings {
+function describeReservedGrowth({reserved, lastsTo}: GrowthPurchase, months: readonly GrowthMonth[]): MessageParams {
   const {plan} = months[0] as GrowthMonth;
   const {vcpu, memoryGiB} = hardwareOf(plan);
   if (!reserved || (reserved.after.vcpu <= vcpu.plan && reserved.after.memoryGiB <= memoryGiB.plan)) return {};
@@ -304,7 +308,7 @@ function describeReservedGrowth({reserved, lastsTo}: GrowthPurchase, months: rea
   return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, laterManagers: Math.max(0, added)};
 }
 
-function flags({limits, growth}: GrowthAhead): Task[] {
+function flags({limits, growth}: GrowthForecast): Task[] {
   const hasQuota = growth.scenario.ownNodes.etcdQuotaGiB !== undefined; // which is among what runs out
   const first = least(
     limits.flatMap(({id, unset}) => (unset && !(id === "etcd-db" && hasQuota) ? [{id, ...unset}] : [])),
@@ -315,12 +319,12 @@ function flags({limits, growth}: GrowthAhead): Task[] {
   return [{kind: "flags", at: on(first.date), words: {use: limitUsed(first.limit.withoutFlags)}, path}];
 }
 
-function quota({code, date, message}: GrowthAhead["warnings"][number]): Task[] {
+function quota({code, date, message}: GrowthForecast["warnings"][number]): Task[] {
   return code === "quotas" ? [{kind: "quota", at: on(date), words: {request: message}}] : [];
 }
 
 /** Small management clusters have none: all their pods run on the control plane. */
-function firstWorkers({months}: GrowthAhead): Task[] {
+function firstWorkers({months}: GrowthForecast): Task[] {
   const then = months.find(({plan}) => plan.bill.some(({role}) => role === "platform"));
   if (!then?.fleet.month) return [];
   const {month, date, clusters} = then.fleet;
@@ -328,13 +332,13 @@ function firstWorkers({months}: GrowthAhead): Task[] {
 }
 
 /** Where somebody has said who goes first, or environments say it. */
-function upgrades({months: [now], catalog}: GrowthAhead): Task[] {
+function upgrades({months: [now], catalog}: GrowthForecast): Task[] {
   const isAsked = now && (now.plan.management.environments || now.plan.scenario.upgradeFirst !== "auto");
   const steps = isAsked && upgradeSteps(now.plan, catalog).join(", then ");
   return steps ? [{kind: "version", id: "upgrade-order", at: on(now.fleet.date), words: {steps}}] : [];
 }
 
-function versions({growth, months}: GrowthAhead, catalog: Catalog): Task[] {
+function versions({growth, months}: GrowthForecast, catalog: Catalog): Task[] {
   const ends = contractEnd(growth.scenario, catalog);
   if (!ends?.endsOn || ends.endsOn > (months.at(-1)?.fleet.date ?? "")) return [];
   const date = `${ends.endsOn}-01`;
@@ -342,18 +346,18 @@ function versions({growth, months}: GrowthAhead, catalog: Catalog): Task[] {
   return [{kind: "version", at: on(date), words}];
 }
 
-export type Ahead = NonNullable<ReturnType<typeof aheadOf>>;
+export type Ahead = NonNullable<ReturnType<typeof summarizeGrowth>>;
 
 /** What a plan says of its years, where the scenario says how its fleet grows. */
-export function aheadOf(scenario: Scenario, catalog: Catalog, today: string) {
+export function summarizeGrowth(scenario: Scenario, catalog: Catalog, today: string) {
   if (!isGrowing(scenario)) return undefined;
-  const ahead = growthOf(scenario, catalog, today);
-  return addLazy(
+  const ahead = forecastGrowth(scenario, catalog, today);
+  return defineLazyProperties(
     {},
     {
       outlook: () => outlookOf(ahead, catalog),
-      actions: () => actionsOf(ahead, catalog),
-      room: () => roomAhead(ahead)
+      actions: () => scheduleActions(ahead, catalog),
+      room: () => forecastHeadroom(ahead)
     }
   );
 }

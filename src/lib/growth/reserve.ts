@@ -1,11 +1,11 @@
 /** Describes the hardware to reserve or order now, for pages and files that also show what is required today. */
 
 import {greatest} from "d3-array";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import type {Plan} from "../plan/plan.js";
 import {ownNodesOf} from "../sizing/own-nodes.js";
 import {dateText} from "./dates.js";
-import type {GrowthAhead} from "./growth.js";
+import type {GrowthForecast} from "./growth.js";
 
 export type ReserveNow = {
   /** The last month that the hardware covers, such as "July 2028". */
@@ -18,7 +18,7 @@ export type ReserveNow = {
 };
 
 /** Returns the first purchase or reservation, or `undefined` if it is no larger than what is required today. */
-export function describeReserveNow({purchases, months, money, catalog}: GrowthAhead): ReserveNow | undefined {
+export function describeReserveNow({purchases, months, money, catalog}: GrowthForecast): ReserveNow | undefined {
   const [first] = purchases;
   const plan = months[0]?.plan;
   const lastCovered = first && months[first.lastsTo];
@@ -31,14 +31,14 @@ export function describeReserveNow({purchases, months, money, catalog}: GrowthAh
 
   return {
     until: dateText(lastCovered.fleet.date),
-    hardware: say(catalog, "reserve-now/hardware", {servers, vcpu, memoryGiB}),
+    hardware: formatMessage(catalog, "reserve-now/hardware", {servers, vcpu, memoryGiB}),
     vcpu,
     memoryGiB
   };
 }
 
 /** Returns the largest plan that the first purchase or reservation covers, or `undefined` if nothing is reserved for growth. */
-export function findReservedPlan(ahead: GrowthAhead): Plan | undefined {
+export function findReservedPlan(ahead: GrowthForecast): Plan | undefined {
   if (!describeReserveNow(ahead)) return undefined;
 
   // Among plans of the same size, the latest has the most disk and object storage.

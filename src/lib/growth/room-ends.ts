@@ -1,20 +1,20 @@
 import {ascending, least} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {once} from "../model/once.js";
-import {say} from "../model/say.js";
-import {addLazy, lazy} from "../model/value.js";
-import {firstPast} from "../plan/capacity.js";
+import {memoize} from "../model/once.js";
+import {formatMessage} from "../model/say.js";
+import {defineLazyProperties, lazy} from "../model/value.js";
+import {bisectFirst} from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
 import {fields, type Scenario} from "../scenario/fields.js";
-import {atClusters} from "../sizing/management.js";
+import {scaleScenario} from "../sizing/management.js";
 import {formatNumber, formatQuantity, formatShort} from "../text/format.js";
 import {scenarioAt} from "./fleet.js";
 import {tierOfRole} from "./gauges.js";
-import type {GrowthAhead} from "./growth.js";
+import type {GrowthForecast} from "./growth.js";
 import type {GrowthMonth} from "./inventory.js";
-import {type Supply, type SupplyKind, suppliesOf, supplyKinds} from "./supplies.js";
+import {type InstalledCapacity, type SupplyKind, suppliesOf, supplyKinds} from "./supplies.js";
 
-export interface RoomEnd {
+export interface CapacityCeiling {
   readonly kind: SupplyKind;
   /** The most clusters that there is room for. */
   readonly clusters: number;
@@ -27,35 +27,36 @@ export interface RoomEnd {
 }
 
 /** A month in which the fleet has more clusters than there is room for, unless something is done. */
-export interface Shortage extends RoomEnd {
+export interface Shortage extends CapacityCeiling {
   readonly month: number;
   readonly date: string;
 }
 
-export const MOST = fields.clusters.max;
+export const MAX_CLUSTERS = fields.clusters.max;
 
-/** Holds the bottleneck names separately, because a `RoomEnd` is part of the released JSON. */
-const bottlenecks = new WeakMap<RoomEnd, () => string>();
+/** Holds the bottleneck names separately, because a `CapacityCeiling` is part of the released JSON. */
+const bottlenecks = new WeakMap<CapacityCeiling, () => string>();
 
 /** Returns the resource that limits capacity as a noun phrase, such as "platform worker CPU". */
-export function getBottleneck(end: RoomEnd): string | undefined {
+export function getBottleneck(end: CapacityCeiling): string | undefined {
   return bottlenecks.get(end)?.();
 }
 
 /** Each end is searched for by plans, when somebody asks, and once. */
-export const roomOf = once(searchRoom);
+export const createHeadroomSearch = memoize(searchRoom);
 
-function searchRoom(ahead: GrowthAhead) {
+function searchRoom(ahead: GrowthForecast) {
   const {months, catalog} = ahead;
   const supplies = suppliesOf(ahead, catalog);
   const {isShort, monthsOf, lastOf, planOf, likeOf} = searches(ahead, supplies);
-  const standing = (kind: SupplyKind, at: number) => supplies[kind].findLast(({month}) => month <= at) as Supply;
-  const endOf = (kind: SupplyKind, at: number, month: GrowthMonth, known?: number): RoomEnd => {
+  const standing = (kind: SupplyKind, at: number) =>
+    supplies[kind].findLast(({month}) => month <= at) as InstalledCapacity;
+  const endOf = (kind: SupplyKind, at: number, month: GrowthMonth, known?: number): CapacityCeiling => {
     const [supply, like] = [standing(kind, at), likeOf(month)];
     const clusters = known ?? lastOf(supply, like);
     const over = () => (clusters ? planOf(like, clusters + 1) : month.plan);
     const why = lazy(() => reasonOf(supply, planOf(like, Math.max(1, clusters)), over(), catalog));
-    const end = addLazy(
+    const end = defineLazyProperties(
       {kind, clusters},
       {reason: () => why().reason, lack: () => why().lack, detail: () => why().detail}
     );
@@ -68,17 +69,17 @@ function searchRoom(ahead: GrowthAhead) {
       (found, kind) => {
         const [supply, like] = [standing(kind, at), likeOf(month)];
         const isFar = kind === "limits" && found.kind && !isShort(supply, like, Math.max(1, found.clusters));
-        const clusters = isFar || monthsOf(supply, like).fits >= found.clusters ? MOST : lastOf(supply, like);
+        const clusters = isFar || monthsOf(supply, like).fits >= found.clusters ? MAX_CLUSTERS : lastOf(supply, like);
         if (clusters < found.clusters) return {kind, clusters};
         // hardware that is enough for more management clusters may be too little for fewer that are full
         const [now, isOver] = [month.fleet.clusters, (count: number) => isShort(supply, like, count)];
         const isBetween =
           kind === "hardware" && found.kind && found.clusters > now && isOver(found.clusters) && !isOver(now);
-        return isBetween ? {kind, clusters: firstPast(now, found.clusters, isOver) - 1} : found;
+        return isBetween ? {kind, clusters: bisectFirst(now, found.clusters, isOver) - 1} : found;
       },
-      {clusters: MOST}
+      {clusters: MAX_CLUSTERS}
     );
-  const shortagesIn = once((index: number): Shortage[] => {
+  const shortagesIn = memoize((index: number): Shortage[] => {
     const [before, month] = [months[index - 1], months[index] as GrowthMonth];
     const found = supplyKinds.flatMap((kind) => {
       const supply = standing(kind, index - 1);
@@ -105,7 +106,7 @@ function searchRoom(ahead: GrowthAhead) {
     clustersIn: (index: number) => orNull(leastIn(index, months[index] as GrowthMonth).clusters),
     /** What stands of a kind before the start, read for so many clusters like those of the start, and where it ends. */
     atStart: (kind: SupplyKind) => ({
-      gauges: once((clusters: number) => standing(kind, -1).gauges(planOf(likeOf(start), clusters))),
+      gauges: memoize((clusters: number) => standing(kind, -1).gauges(planOf(likeOf(start), clusters))),
       last: lastOf(standing(kind, -1), likeOf(start)),
       reason: () => endOf(kind, -1, start).reason
     }),
@@ -113,18 +114,23 @@ function searchRoom(ahead: GrowthAhead) {
   };
 }
 
-export const orNull = (clusters: number) => (clusters < MOST ? clusters : null);
+export const orNull = (clusters: number) => (clusters < MAX_CLUSTERS ? clusters : null);
 /** Searches among fleets that are alike, which remember what they found. */
-function searches({growth: {scenario}, months, planOf: planFor}: GrowthAhead, supplies: Record<SupplyKind, Supply[]>) {
+function searches(
+  {growth: {scenario}, months, planOf: planFor}: GrowthForecast,
+  supplies: Record<SupplyKind, InstalledCapacity[]>
+) {
   /** Where machines do not follow the clusters, the fleet of each month is like no other. */
-  const likeOf = once(
+  const likeOf = memoize(
     ({fleet}: GrowthMonth): Scenario =>
-      atClusters(scenario, fleet.clusters).machines === fleet.machines ? scenario : scenarioAt(scenario, fleet)
+      scaleScenario(scenario, fleet.clusters).machines === fleet.machines ? scenario : scenarioAt(scenario, fleet)
   );
-  const planOf = (like: Scenario, clusters: number) => planFor(atClusters(like, clusters));
-  const isShort = once((supply: Supply, like: Scenario, clusters: number) => supply.isShort(planOf(like, clusters)));
+  const planOf = (like: Scenario, clusters: number) => planFor(scaleScenario(like, clusters));
+  const isShort = memoize((supply: InstalledCapacity, like: Scenario, clusters: number) =>
+    supply.isShort(planOf(like, clusters))
+  );
   /** The largest fleet of the months that a supply is enough for, and the next one until another takes its place. */
-  const monthsOf = once((supply: Supply, like: Scenario) => {
+  const monthsOf = memoize((supply: InstalledCapacity, like: Scenario) => {
     const [next = months.length] = Object.values(supplies).flatMap(
       (all) => all[all.indexOf(supply) + 1 || -1]?.month ?? []
     );
@@ -133,7 +139,7 @@ function searches({growth: {scenario}, months, planOf: planFor}: GrowthAhead, su
     const fits = known.findLast((clusters) => !isShort(supply, like, clusters)) ?? 0;
     return {fits, over: known.find((clusters) => clusters > fits)};
   });
-  const lastOf = once((supply: Supply, like: Scenario): number => {
+  const lastOf = memoize((supply: InstalledCapacity, like: Scenario): number => {
     const {fits, over} = monthsOf(supply, like);
     const isOver = (clusters: number) => isShort(supply, like, clusters);
     if (over !== undefined) {
@@ -143,39 +149,43 @@ function searches({growth: {scenario}, months, planOf: planFor}: GrowthAhead, su
       const guess = same ? lastOf(same, like) : over;
       return guess >= fits && guess < over && !isOver(guess) && isOver(guess + 1)
         ? guess
-        : firstPast(fits, over, isOver) - 1;
+        : bisectFirst(fits, over, isOver) - 1;
     }
     // more management clusters may fit again where fewer did not
-    const management = supplies.management.at(-1) as Supply;
-    const full = supplies.management.includes(supply) ? MOST : lastOf(management, like);
-    if (fits < full && full < MOST && isOver(full)) return firstPast(fits, full, isOver) - 1;
-    return lastFitting(isOver, fits, Math.ceil(1.25 * fits), Math.ceil(fits / 2) + 1);
+    const management = supplies.management.at(-1) as InstalledCapacity;
+    const full = supplies.management.includes(supply) ? MAX_CLUSTERS : lastOf(management, like);
+    if (fits < full && full < MAX_CLUSTERS && isOver(full)) return bisectFirst(fits, full, isOver) - 1;
+    return findMaxClusters(isOver, fits, Math.ceil(1.25 * fits), Math.ceil(fits / 2) + 1);
   });
   return {likeOf, planOf, isShort, monthsOf, lastOf};
 }
 
 /** The most clusters that fit, from a number that does on: by steps that grow from a guess, and then by halves. */
-export function lastFitting(
+export function findMaxClusters(
   isOver: (clusters: number) => boolean,
   known: number,
   guess: number,
   first: number
 ): number {
-  let [fits, over] = [known, MOST + 1];
-  for (let [at, step] = [Math.min(MOST, Math.max(known + 1, guess)), first]; fits < at && at < over; step *= 4) {
+  let [fits, over] = [known, MAX_CLUSTERS + 1];
+  for (
+    let [at, step] = [Math.min(MAX_CLUSTERS, Math.max(known + 1, guess)), first];
+    fits < at && at < over;
+    step *= 4
+  ) {
     if (isOver(at)) [over, at] = [at, at - step];
-    else [fits, at] = [at, Math.min(MOST, at + step)];
+    else [fits, at] = [at, Math.min(MAX_CLUSTERS, at + step)];
   }
-  return firstPast(fits, over, isOver) - 1;
+  return bisectFirst(fits, over, isOver) - 1;
 }
 
 /** The fullest of what is short with one cluster more than there is room for. */
 function reasonOf(
-  supply: Supply,
+  supply: InstalledCapacity,
   fitting: Plan,
   over: Plan,
   catalog: Catalog
-): Pick<RoomEnd, "reason" | "lack" | "detail"> & {readonly bottleneck: string} {
+): Pick<CapacityCeiling, "reason" | "lack" | "detail"> & {readonly bottleneck: string} {
   const short = supply.gauges(over).filter(({isShort}) => isShort);
   const gauge = least(short, ({used, capacity}) => (used ? (capacity ?? used) / used : 1));
   if (!gauge) throw new Error(`${over.scenario.clusters} clusters exceed capacity, but no bottleneck was found`);
@@ -186,11 +196,11 @@ function reasonOf(
   const [takes, has] = [used, capacity].map((amount) => formatQuantity(amount, unit, formatAmount));
   return {
     reason: id,
-    bottleneck: say(catalog, `room/${kind}`, words),
-    lack: say(catalog, `room-lack/${kind}`, words),
-    detail: say(catalog, "room-detail", {
+    bottleneck: formatMessage(catalog, `room/${kind}`, words),
+    lack: formatMessage(catalog, `room-lack/${kind}`, words),
+    detail: formatMessage(catalog, "room-detail", {
       ...{clusters: over.scenario.clusters, takes, has},
-      own: own && say(catalog, "machines/own", {[own]: true}),
+      own: own && formatMessage(catalog, "machines/own", {[own]: true}),
       isOver: kind !== "limit" && used > capacity && takes !== has,
       hasGaps: kind === "hosts" && used <= capacity
     }).trim()

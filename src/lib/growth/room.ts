@@ -1,17 +1,17 @@
 import type {Catalog} from "../catalog/tables.js";
-import {once} from "../model/once.js";
-import {say} from "../model/say.js";
-import {addLazy} from "../model/value.js";
+import {memoize} from "../model/once.js";
+import {formatMessage} from "../model/say.js";
+import {defineLazyProperties} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
-import {atClusters} from "../sizing/management.js";
+import {scaleScenario} from "../sizing/management.js";
 import {formatCount, formatQuantity} from "../text/format.js";
 import {toSentenceCase} from "../text/sentence-case.js";
 import {dateText} from "./dates.js";
 import {type Gauge, limitGauges} from "./gauges.js";
-import {type GrowthAhead, growthOf} from "./growth.js";
+import {forecastGrowth, type GrowthForecast} from "./growth.js";
 import type {GrowthMonth} from "./inventory.js";
-import {formatAmount, lastFitting, MOST, orNull, roomOf, type Shortage} from "./room-ends.js";
-import {firstManagement, heldTo} from "./supplies.js";
+import {createHeadroomSearch, findMaxClusters, formatAmount, MAX_CLUSTERS, orNull, type Shortage} from "./room-ends.js";
+import {firstManagement, planWithFixedClusterCount} from "./supplies.js";
 
 /** Something that can run out, if nothing is bought or built after the start. */
 export interface RoomRow {
@@ -42,9 +42,9 @@ export interface Room {
   readonly shortages: readonly Shortage[];
 }
 
-export function roomAhead(ahead: GrowthAhead): Room {
-  const {end, clustersIn, shortagesIn} = roomOf(ahead);
-  return addLazy(
+export function forecastHeadroom(ahead: GrowthForecast): Room {
+  const {end, clustersIn, shortagesIn} = createHeadroomSearch(ahead);
+  return defineLazyProperties(
     {},
     {
       enough: () => end()?.clusters ?? null,
@@ -56,7 +56,9 @@ export function roomAhead(ahead: GrowthAhead): Room {
 }
 
 export function roomNow(scenario: Scenario, catalog: Catalog): Room {
-  return roomAhead(growthOf({...scenario, to: "none", by: "none", mode: "compound", horizon: 0}, catalog, ANY_DAY));
+  return forecastHeadroom(
+    forecastGrowth({...scenario, to: "none", by: "none", mode: "compound", horizon: 0}, catalog, ANY_DAY)
+  );
 }
 
 const ANY_DAY = "2000-01-01";
@@ -65,18 +67,18 @@ const idsOf = (gauges: readonly Gauge[]) => [...new Set(gauges.map(({id}) => id)
 const shortOf = (gauges: readonly Gauge[], id: string) => gauges.find((gauge) => gauge.id === id && gauge.isShort);
 
 /** No row ends before the room does, and those that end the room or the management clusters end with them. */
-function rowsOf(ahead: GrowthAhead): RoomRow[] {
+function rowsOf(ahead: GrowthForecast): RoomRow[] {
   const {months, catalog} = ahead;
-  const {atStart, end, like, shortagesIn} = roomOf(ahead);
+  const {atStart, end, like, shortagesIn} = createHeadroomSearch(ahead);
   const [first, managed] = [end(), atStart("management")];
   const full = managed.last;
   const ends = new Map([
-    ...(full < MOST ? [[managed.reason(), full] as const] : []),
+    ...(full < MAX_CLUSTERS ? [[managed.reason(), full] as const] : []),
     ...(first ? [[first.reason, first.clusters] as const] : [])
   ]);
   const management = firstManagement((months[0] as GrowthMonth).plan, catalog);
-  const held = once((clusters: number) =>
-    limitGauges(heldTo(management, atClusters(like, clusters), catalog), catalog, true)
+  const held = memoize((clusters: number) =>
+    limitGauges(planWithFixedClusterCount(management, scaleScenario(like, clusters), catalog), catalog, true)
   );
   const idsIn = (gauges: Found["gauges"]) =>
     idsOf(
@@ -96,11 +98,11 @@ function rowsOf(ahead: GrowthAhead): RoomRow[] {
       const isFitted = id.startsWith("machines/") && !ends.has(id); // more management clusters take more, full or not
       if (isFitted && (last >= full || !isOver(Math.max(full, like.clusters)))) return [];
       const guess = last < full && isOver(full) ? full : last + 1;
-      return {id, gauges, clusters: ends.get(id) ?? lastFitting(isOver, last, guess, Math.ceil(last / 4) + 1)};
+      return {id, gauges, clusters: ends.get(id) ?? findMaxClusters(isOver, last, guess, Math.ceil(last / 4) + 1)};
     })
   );
   return [...size, ...limits, ...hardware]
-    .map((found) => ({...found, clusters: Math.max(found.clusters, first?.clusters ?? MOST)}))
+    .map((found) => ({...found, clusters: Math.max(found.clusters, first?.clusters ?? MAX_CLUSTERS)}))
     .sort((a, b) => a.clusters - b.clusters || Number(b.id === first?.reason) - Number(a.id === first?.reason))
     .map((found) => rowOf(found, ahead, shortagesIn, catalog));
 }
@@ -113,12 +115,12 @@ function lastWithin(gauges: (clusters: number) => readonly Gauge[], id: string, 
   };
   const along = (a: number, b: number) => {
     const each = (filled(b) - filled(a)) / (b - a);
-    return each > 0 ? Math.max(1, Math.min(MOST, Math.floor(b + (1 - filled(b)) / each))) : MOST;
+    return each > 0 ? Math.max(1, Math.min(MAX_CLUSTERS, Math.floor(b + (1 - filled(b)) / each))) : MAX_CLUSTERS;
   };
-  const far = along(now, now < MOST / 4 ? 4 * now : Math.floor(now / 2));
+  const far = along(now, now < MAX_CLUSTERS / 4 ? 4 * now : Math.floor(now / 2));
   const isOver = (clusters: number) => shortOf(gauges(clusters), id) !== undefined;
-  const guess = isOver(now) ? 1 : far === now || (far === MOST && !isOver(far)) ? far : along(now, far);
-  return lastFitting(isOver, isOver(now) ? 0 : now, guess, 1);
+  const guess = isOver(now) ? 1 : far === now || (far === MAX_CLUSTERS && !isOver(far)) ? far : along(now, far);
+  return findMaxClusters(isOver, isOver(now) ? 0 : now, guess, 1);
 }
 
 interface Found {
@@ -130,22 +132,22 @@ interface Found {
 /** A row tells of the region or the resource that is short first. */
 function rowOf(
   {id, gauges, clusters}: Found,
-  {months}: GrowthAhead,
+  {months}: GrowthForecast,
   shortagesIn: (month: number) => readonly Shortage[],
   catalog: Catalog
 ): RoomRow {
   const [now, then] = [months[0]?.fleet.clusters ?? 1, months.at(-1)?.fleet.clusters ?? 1];
-  const part = clusters < MOST ? shortOf(gauges(clusters + 1), id)?.part : undefined;
+  const part = clusters < MAX_CLUSTERS ? shortOf(gauges(clusters + 1), id)?.part : undefined;
   const at = (count: number) => {
     const own = gauges(count).filter((gauge) => gauge.id === id);
     return own.find((gauge) => gauge.part === part) ?? own[0];
   };
   const {kind, words, unit, used, capacity} = at(now) ?? {...(at(clusters + 1) as Gauge), used: 0};
-  const name = say(catalog, `room/${kind}`, words);
+  const name = formatMessage(catalog, `room/${kind}`, words);
   const isShort = ({fleet}: GrowthMonth) =>
     fleet.clusters > clusters || (fleet.month > 0 && shortagesIn(fleet.month).some(({reason}) => reason === id));
   return {
-    ...{id, name: toSentenceCase(name), note: say(catalog, `room-note/${kind}`, words)},
+    ...{id, name: toSentenceCase(name), note: formatMessage(catalog, `room-note/${kind}`, words)},
     ...{unit, used, capacity: capacity ?? at(Math.max(1, clusters))?.used ?? used},
     later: months.length > 1 ? (at(then)?.used ?? 0) : null,
     clusters: orNull(clusters),
@@ -163,7 +165,7 @@ export function roomCells({id, used, capacity, later, unit, clusters, runsOut}: 
         ? `${amount(used)} needed, ${amount(capacity)} usable`
         : `${formatAmount(used)} of ${amount(capacity)}`,
     later: later === null ? "" : amount(later),
-    enough: clusters === null ? `over ${formatCount(MOST, "clusters")}` : formatCount(clusters, "clusters"),
+    enough: clusters === null ? `over ${formatCount(MAX_CLUSTERS, "clusters")}` : formatCount(clusters, "clusters"),
     until: used > capacity ? "over capacity now" : ending
   };
 }

@@ -16,11 +16,11 @@ import {
   serverGauges,
   sizeGauge
 } from "./gauges.js";
-import type {GrowthAhead} from "./growth.js";
-import {type Holdings, isShort, needsOf} from "./inventory.js";
+import type {GrowthForecast} from "./growth.js";
+import {type Inventory, isShort, requiredInventory} from "./inventory.js";
 
 /** What stands from a month of a growth on, until something takes its place; the first of a kind stands before the start. */
-export interface Supply {
+export interface InstalledCapacity {
   readonly month: number;
   readonly isShort: (planned: Plan) => boolean;
   readonly gauges: (planned: Plan) => readonly Gauge[];
@@ -34,14 +34,14 @@ export type SupplyKind = (typeof supplyKinds)[number];
 
 const BEFORE = -1;
 
-const byGauges = (month: number, gauges: Supply["gauges"]): Supply => ({
+const byGauges = (month: number, gauges: InstalledCapacity["gauges"]): InstalledCapacity => ({
   month,
   gauges,
   isShort: (planned) => gauges(planned).some(({isShort}) => isShort)
 });
 
-export function suppliesOf(ahead: GrowthAhead, catalog: Catalog): Record<SupplyKind, Supply[]> {
-  const untilMended = (gauges: Supply["gauges"]) => {
+export function suppliesOf(ahead: GrowthForecast, catalog: Catalog): Record<SupplyKind, InstalledCapacity[]> {
+  const untilMended = (gauges: InstalledCapacity["gauges"]) => {
     const first = byGauges(BEFORE, gauges);
     const mended = ahead.months.find(({plan}) => first.isShort(plan));
     return mended ? [first, byGauges(mended.fleet.month, () => [])] : [first];
@@ -59,7 +59,11 @@ export function suppliesOf(ahead: GrowthAhead, catalog: Catalog): Record<SupplyK
 }
 
 /** A fleet in so many management clusters, whatever it asks for. */
-export function heldTo({layout, clusters}: Plan["management"], scenario: Plan["scenario"], catalog: Catalog): Plan {
+export function planWithFixedClusterCount(
+  {layout, clusters}: Plan["management"],
+  scenario: Plan["scenario"],
+  catalog: Catalog
+): Plan {
   return plan({...scenario, layout, managementClusters: clusters}, catalog);
 }
 
@@ -71,16 +75,16 @@ export function firstManagement({scenario, management}: Plan, catalog: Catalog):
 
 const filled = ({used, capacity = used}: Gauge) => used / capacity;
 
-function managementSupplies({months, rises}: GrowthAhead, catalog: Catalog): Supply[] {
+function managementSupplies({months, rises}: GrowthForecast, catalog: Catalog): InstalledCapacity[] {
   const standing = new Map<string, number>();
-  const supply = (month: number, management: Plan["management"]): Supply => {
+  const supply = (month: number, management: Plan["management"]): InstalledCapacity => {
     for (const {name, managementClusters} of management.regions)
       standing.set(name, Math.max(managementClusters, standing.get(name) ?? 0));
     const counts = new Map(standing);
     const isShort = (planned: Plan) =>
       planned.management.regions.some(({name, managementClusters}) => managementClusters > (counts.get(name) ?? 0));
     const gauges = (planned: Plan) => {
-      const held = isShort(planned) ? heldTo(management, planned.scenario, catalog) : planned;
+      const held = isShort(planned) ? planWithFixedClusterCount(management, planned.scenario, catalog) : planned;
       const isLifted = ({id}: Gauge) => planned.limits.every((own) => own.id !== id || own.demand <= own.usable);
       const limits = limitGauges(held, catalog).filter(isLifted);
       const fullest = isShort(planned) && greatest(limits, filled);
@@ -101,23 +105,24 @@ function managementSupplies({months, rises}: GrowthAhead, catalog: Catalog): Sup
 }
 
 /** The nodes of a running cluster count until the fleet takes another management cluster. */
-function hardwareSupplies(ahead: GrowthAhead, catalog: Catalog): Supply[] {
+function hardwareSupplies(ahead: GrowthForecast, catalog: Catalog): InstalledCapacity[] {
   const {growth, months, orders} = ahead;
   const [start] = months;
   if (!start) return [];
   const isKnown = hasKnownHosts(growth.scenario);
-  const supply = (month: number, standing: Holdings): Supply => ({
+  const supply = (month: number, standing: Inventory): InstalledCapacity => ({
     month,
     isShort: (planned) =>
       isKnown
         ? ownHostsIn(planned, catalog, standing.hosts).some(({fitsWithOneLost}) => !fitsWithOneLost)
-        : isShort(standing, needsOf(planned, catalog)),
+        : isShort(standing, requiredInventory(planned, catalog)),
     gauges: (planned) =>
       isKnown
         ? ownHostGauges(planned, standing.hosts, catalog)
         : [...serverGauges(planned, standing, catalog), ...machineGauges(planned, standing, catalog)]
   });
-  const standingIn = (at: number) => orders.findLast(({month}) => month <= at)?.next ?? needsOf(start.plan, catalog);
+  const standingIn = (at: number) =>
+    orders.findLast(({month}) => month <= at)?.next ?? requiredInventory(start.plan, catalog);
   const ordered = (after: number) => orders.flatMap(({month, next}) => (month > after ? supply(month, next) : []));
   const nodes = ownNodesOf(growth.scenario);
   if (nodes.length) {
@@ -133,7 +138,11 @@ function hardwareSupplies(ahead: GrowthAhead, catalog: Catalog): Supply[] {
 const YEAR = 12;
 
 /** What is short at the start is mended for that fleet, and what gets short later for a year. */
-function nodeSupplies(first: readonly OwnNodes[], months: GrowthAhead["months"], catalog: Catalog): Supply[] {
+function nodeSupplies(
+  first: readonly OwnNodes[],
+  months: GrowthForecast["months"],
+  catalog: Catalog
+): InstalledCapacity[] {
   const supply = (month: number, nodes: readonly OwnNodes[]) =>
     byGauges(month, (planned) => nodeGauges(planned, nodes, catalog));
   let nodes = first;

@@ -1,21 +1,21 @@
 import type {Catalog} from "../catalog/tables.js";
 import {countedWords} from "../failure/failure.js";
 import {layoutConstant, rowById, ruleRow} from "../model/rows.js";
-import {say} from "../model/say.js";
-import {inNumbers} from "../model/value.js";
+import {formatMessage} from "../model/say.js";
+import {evaluateAsNumbers} from "../model/value.js";
 import {managersWords, paidWords} from "../plan/headline.js";
 import {shouldPull} from "../plan/layout-notices.js";
 import {type Plan, plan} from "../plan/plan.js";
-import {addedBy} from "../plan/tiers.js";
+import {diffPlans} from "../plan/tiers.js";
 import type {Environment} from "../scenario/field-kinds.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {traitsOf} from "../sizing/basis-traits.js";
-import {contextOf} from "../sizing/context.js";
+import {createSizingContext} from "../sizing/context.js";
 import {areSeparate, hasCanary, subfleetsOf} from "../sizing/environments.js";
 import {layerOf} from "../sizing/layers.js";
 import {hostsControlPlanes} from "../sizing/management.js";
 import {recoveryOfOne} from "../sizing/recovery.js";
-import type {Fillings} from "../text/fill.js";
+import type {MessageParams} from "../text/fill.js";
 import {formatDuration, upperFirst} from "../text/format.js";
 import {layoutWords} from "./compare.js";
 
@@ -25,7 +25,7 @@ interface Choice {
   readonly isGiven: boolean;
   readonly changes: ScenarioInput;
   readonly reason?: string;
-  readonly words?: Fillings;
+  readonly words?: MessageParams;
 }
 
 /** What a fleet that names none is offered. */
@@ -66,8 +66,8 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
     ];
   },
   outage(scenario, catalog) {
-    const back = inNumbers(() => {
-      const whole = contextOf(scenario, catalog);
+    const back = evaluateAsNumbers(() => {
+      const whole = createSizingContext(scenario, catalog);
       return recoveryOfOne(subfleetsOf(whole)[0]?.context ?? whole);
     });
     const words = {
@@ -123,24 +123,26 @@ export function adviceFor(input: ScenarioInput, catalog: Catalog) {
   const {scenario} = advised;
   const instead = (changes: ScenarioInput) => {
     const other = planWith(changes);
-    const {price, month} = addedBy(advised, other, catalog);
+    const {price, month} = diffPlans(advised, other, catalog);
     const managers = managersWords(other, catalog);
     const isSame = !month && managers === managersWords(advised, catalog);
-    const outcome = upperFirst(say(catalog, `layout-advice/${isSame ? "same" : "instead"}`, {managers, price}));
+    const outcome = upperFirst(
+      formatMessage(catalog, `layout-advice/${isSame ? "same" : "instead"}`, {managers, price})
+    );
     return {changes: {...byAnswers, ...changes}, outcome, price, month};
   };
   const asked = Object.entries(questions).map(([id, choicesOf]) => {
     const choices = choicesOf(scenario, catalog);
     const reasons = choices.flatMap((one) =>
-      one.isGiven ? say(catalog, `layout-reason/${id}/${one.reason ?? one.id}`, one.words) : []
+      one.isGiven ? formatMessage(catalog, `layout-reason/${id}/${one.reason ?? one.id}`, one.words) : []
     );
     const answers = choices.map(({isGiven, changes, words, ...choice}) => ({
       id: choice.id,
-      answer: say(catalog, `layout-answer/${id}/${choice.id}`, words),
+      answer: formatMessage(catalog, `layout-answer/${id}/${choice.id}`, words),
       /** Null for the answer that is given. */
       instead: isGiven ? null : instead(changes)
     }));
-    return {id, question: say(catalog, `layout-question/${id}`), reason: reasons.join(" "), answers};
+    return {id, question: formatMessage(catalog, `layout-question/${id}`), reason: reasons.join(" "), answers};
   });
   const isPulling = shouldPull({scenario, catalog});
   const words = {
@@ -153,13 +155,13 @@ export function adviceFor(input: ScenarioInput, catalog: Catalog) {
   return {
     layout: isPulling ? "none" : advised.management.layout,
     management: advised.management,
-    sentence: say(catalog, `layout-advice/${isPulling ? "pull" : "managed"}`, words),
+    sentence: formatMessage(catalog, `layout-advice/${isPulling ? "pull" : "managed"}`, words),
     /** What takes the advice, where somebody has set the layout or the number. */
     changes: isSet ? byAnswers : null,
     questions: asked,
     rule: ruleWords(advised, catalog),
     fleetController: canBeAbove
-      ? say(catalog, "layout-advice/no-controller", {price: instead({fleetController: true}).price})
+      ? formatMessage(catalog, "layout-advice/no-controller", {price: instead({fleetController: true}).price})
       : "",
     sites: scenario.connection === "unsteady" ? sitesSideBySide(advised, catalog) : []
   };
@@ -167,14 +169,14 @@ export function adviceFor(input: ScenarioInput, catalog: Catalog) {
 
 /** Whether another answer to a question would change the plan's management clusters or its cost. */
 export function affectsPlan({answers}: Advice["questions"][number], catalog: Catalog): boolean {
-  const unchanged = say(catalog, "layout-advice/same");
+  const unchanged = formatMessage(catalog, "layout-advice/same");
   return answers.some(({instead}) => instead && instead.outcome !== unchanged);
 }
 
 /** The one rule for the number of management clusters, and what it comes to. */
 function ruleWords({scenario, management, room}: Plan, catalog: Catalog): string {
   const {clusters, raised, environments = []} = management;
-  return say(catalog, `layout-rule/${traitsOf(scenario).byTier ? "guide" : "demand"}`, {
+  return formatMessage(catalog, `layout-rule/${traitsOf(scenario).byTier ? "guide" : "demand"}`, {
     percent: 100 - scenario.headroomPercent,
     most: ruleRow(catalog, "hub-clusters").value,
     isSplit: environments.length > 1,
@@ -187,7 +189,7 @@ function ruleWords({scenario, management, room}: Plan, catalog: Catalog): string
 /** No management cluster beside those that reach the sites, row by row. */
 function sitesSideBySide(advised: Plan, catalog: Catalog) {
   const {cores, memoryGiB} = rowById(catalog.components, "flux", "platform/components.csv");
-  const likely = (id: string) => inNumbers(() => layoutConstant(id, catalog)).likely;
+  const likely = (id: string) => evaluateAsNumbers(() => layoutConstant(id, catalog)).likely;
   const words = {
     cores,
     memoryGiB,
@@ -198,7 +200,7 @@ function sitesSideBySide(advised: Plan, catalog: Catalog) {
     mbit: likely("workload-mbit-validated")
   };
   return ["takes", "network", "line", "centre", "machines"].map((row) => {
-    const cell = (column: string) => say(catalog, `sites/${row}/${column}`, words);
+    const cell = (column: string) => formatMessage(catalog, `sites/${row}/${column}`, words);
     return {name: cell("name"), pull: cell("pull"), reach: cell("reach")};
   });
 }

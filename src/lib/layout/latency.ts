@@ -5,7 +5,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {greatCircle, pricePlace} from "../cost/pricing.js";
 import {certain, type Estimate} from "../model/estimates.js";
 import {layoutConstant} from "../model/rows.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {figure, fromScenario, fromTable, numberOf, type Value} from "../model/value.js";
 import type {PlanValues} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
@@ -106,5 +106,5 @@ export function stretchedSentence(rtts: readonly RttValues[], {regions}: Scenari
   if (!longest) return "";
   const {a, b, ms} = longest;
   const id = regions.length === 2 ? "stretched/two" : "stretched/more";
-  return say(catalog, id, {a, b, ms: formatShort(numberOf(ms.likely))});
+  return formatMessage(catalog, id, {a, b, ms: formatShort(numberOf(ms.likely))});
 }

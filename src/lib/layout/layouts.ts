@@ -1,7 +1,7 @@
 import type {Catalog} from "../catalog/tables.js";
 import {lossesOf} from "../failure/losses.js";
 import {worstLoss} from "../failure/messages.js";
-import {inNumbers, type Numbers} from "../model/value.js";
+import {type Evaluated, evaluateAsNumbers} from "../model/value.js";
 import {type Plan, type PlanValues, plan} from "../plan/plan.js";
 import type {Region} from "../scenario/field-kinds.js";
 import {fields, layouts, type ScenarioInput} from "../scenario/fields.js";
@@ -11,7 +11,7 @@ import {sentences} from "../text/format.js";
 import {fleetRttOf, rttMatrix, stretchedSentence} from "./latency.js";
 
 /** A way to manage the fleet, with its bill, and what is lost when a part of it fails. */
-export interface LayoutOption extends LayoutInput, Numbers<LayoutFigures> {
+export interface LayoutOption extends LayoutInput, Evaluated<LayoutFigures> {
   readonly id: Layout;
   readonly isCurrent: boolean;
 }
@@ -22,7 +22,7 @@ export function layoutsOf(input: ScenarioInput, catalog: Catalog): LayoutOption[
   const current = plan(input, catalog);
   return comparedLayouts.map((id) => {
     const planned = layoutInput(id, current, input, catalog);
-    const figures = inNumbers(() => layoutFigures(planned.plan, catalog));
+    const figures = evaluateAsNumbers(() => layoutFigures(planned.plan, catalog));
     return {id, isCurrent: planned.plan === current, ...planned, ...figures};
   });
 }
@@ -85,7 +85,7 @@ export function layoutFigures(plan: PlanValues, catalog: Catalog) {
 const againstLayout = ["edition-limit", "edition-fleet-management", "hosted-from-afar"];
 
 /** Why a plan cannot be built or is advised against, in a sentence; "" where it works. A cap of one's own is no reason. */
-export function faultOf(plan: Plan): string {
+export function rejectionReason(plan: Plan): string {
   const over = plan.limits.find((limit) => limit.status === "over" && limit.class !== "policy");
   const obstacle = plan.notices.find(({obstacle}) => obstacle)?.obstacle;
   const edition = plan.notices.find(({code, level}) => level === "warning" && againstLayout.includes(code));
@@ -96,7 +96,7 @@ export function faultOf(plan: Plan): string {
 type Judged = Pick<LayoutOption, "plan" | "losses">;
 
 /** Whether an option costs as much as another one or more, and loses as much or more with a management cluster and with a region. */
-export function isNoBetter(option: Judged, other: Judged): boolean {
+export function isDominatedBy(option: Judged, other: Judged): boolean {
   const priced = option.plan.cost !== undefined && other.plan.cost !== undefined;
   const least = judge(other, priced);
   return judge(option, priced).every((value, index) => value >= (least[index] ?? 0));

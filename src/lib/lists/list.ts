@@ -1,6 +1,6 @@
 import type {Operations} from "../catalog/tables.js";
-import {say} from "../model/say.js";
-import type {Fillings} from "../text/fill.js";
+import {formatMessage} from "../model/say.js";
+import type {MessageParams} from "../text/fill.js";
 import {type NumberOptions, readNumber} from "../text/numbers.js";
 import {quoted} from "../text/parse.js";
 import {numbersIn, readTextTable, type TableForm, type TableRow, withoutTotals} from "../text/tables.js";
@@ -18,8 +18,8 @@ type List = keyof typeof needs;
 
 const MOST_ROWS = 50_000;
 
-export const said = ({listSentences}: ListTables, id: string, fillings?: Fillings) =>
-  say({sentences: listSentences}, id, fillings);
+export const said = ({listSentences}: ListTables, id: string, fillings?: MessageParams) =>
+  formatMessage({sentences: listSentences}, id, fillings);
 
 const plain = (heading: string) => heading.toLowerCase().replace(/[^\p{L}#%]/gu, "");
 

@@ -1,5 +1,5 @@
-import type {Rule} from "./formula.js";
-import {once} from "./once.js";
+import type {Formula} from "./formula.js";
+import {memoize} from "./once.js";
 
 const TIE = 1e-14;
 
@@ -46,7 +46,7 @@ function nextSeat(weights: readonly number[], seats: readonly number[]): number 
 }
 
 /** The seats of one region; `index` counts from 0. Terms are the house and the weights of all regions. */
-export function regionSeats(index: number, noun = "region"): Rule {
+export function regionSeats(index: number, noun = "region"): Formula {
   return {
     prose: "apportioned",
     names: [],
@@ -57,13 +57,13 @@ export function regionSeats(index: number, noun = "region"): Rule {
 }
 
 /** Each region asks for its own of the same. */
-export const seatsOf = once(
+export const seatsOf = memoize(
   (house: number, ...weights: number[]): readonly number[] => apportion(house, weights),
   (house, ...weights) => [weights.length, ...weights, house]
 );
 
 /** Whole numbers of parts as even as can be, the larger ones first; `index` counts from 0. */
-export function evenShare(index: number): Rule {
+export function evenShare(index: number): Formula {
   return {
     names: ["total", "management clusters"],
     write: (total, parts) => `ceil(${index ? `(${total} − ${index})` : total} / ${parts}), remainder assigned in order`,

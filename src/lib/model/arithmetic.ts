@@ -1,5 +1,5 @@
 /** A formula that was read: steps over numbered places, of which the first are its terms. */
-export type Calculation = ReturnType<typeof readFormula>;
+export type CompiledFormula = ReturnType<typeof compileFormula>;
 
 type Operator = (a: number, b: number, c: number) => number;
 
@@ -81,7 +81,7 @@ export function gbToGib(gb: number): number {
   return gb / GB_PER_GIB;
 }
 
-export function workOut({steps, places, result}: Calculation, terms: readonly number[]): number {
+export function evaluateFormula({steps, places, result}: CompiledFormula, terms: readonly number[]): number {
   for (let index = 0; index < terms.length; index++) places[index] = terms[index] as number;
   for (let index = 0; index < steps.length; index++) {
     const {operator, a, b, c, to} = steps[index] as Step;
@@ -101,7 +101,7 @@ const FIRST = Int32Array.of(0);
 /** Works a formula out in many draws at once, each step in all of them before the next. */
 export function workOutAll(
   out: Float64Array,
-  {steps, places, result}: Calculation,
+  {steps, places, result}: CompiledFormula,
   terms: readonly Series[],
   draws: Int32Array
 ): void {
@@ -144,7 +144,7 @@ const units = / (?:h|parts|months|for gaps|in reserve)\b/g;
  *
  * @throws Error where the text is none
  */
-export function readFormula(text: string, terms: number) {
+export function compileFormula(text: string, terms: number) {
   const tokens = Array.from(text.replace(units, "").matchAll(token), ([, found = ""]) => found);
   const places = new Array<number>(terms).fill(0);
   const steps: Step[] = [];

@@ -3,10 +3,10 @@ import type {Role} from "../catalog/vocabulary.js";
 import type {FieldKey} from "../scenario/fields.js";
 import {fixedRange, type Range} from "./estimates.js";
 import {product} from "./sums.js";
-import {figure, type Numbers, type Value} from "./value.js";
+import {type Evaluated, figure, type Value} from "./value.js";
 
 /** What of a line of the bill does not depend on where it stands. Sizes are for one node, or for one instance. */
-export interface SizedRow {
+export interface BillLineSpec {
   readonly role: Role;
   readonly component: string;
   readonly hostsEtcd: boolean;
@@ -24,7 +24,7 @@ export interface SizedRow {
   readonly source: string;
 }
 
-export interface BillLineValues extends SizedRow {
+export interface BillLineValues extends BillLineSpec {
   readonly id: string;
   readonly region: string;
   readonly managementCluster: string | null;
@@ -38,19 +38,23 @@ export interface BillLineValues extends SizedRow {
   readonly latencyMs: Value | null;
 }
 
-export type BillLine = Numbers<BillLineValues>;
+export type BillLine = Evaluated<BillLineValues>;
 
 export const BILL = "guide/bill.csv";
 
 type Sizing = Pick<BillLineValues, "nodes" | "vcpu" | "memoryGiB" | "storageGB">;
 
-export function sizedRow(row: BillRow, sizes: Sizing, count: Range<Value>): SizedRow {
+export function sizedRow(row: BillRow, sizes: Sizing, count: Range<Value>): BillLineSpec {
   const {component, hostsEtcd, storageClass, source} = row;
   const role = row.role as Role;
-  return totalled({role, component, hostsEtcd, storageClass, basis: "guide", source}, sizes, count);
+  return withTotals({role, component, hostsEtcd, storageClass, basis: "guide", source}, sizes, count);
 }
 
-export function totalled(row: Omit<SizedRow, keyof Sizing | "total">, sizes: Sizing, count: Range<Value>): SizedRow {
+export function withTotals(
+  row: Omit<BillLineSpec, keyof Sizing | "total">,
+  sizes: Sizing,
+  count: Range<Value>
+): BillLineSpec {
   const total = (what: string, unit: string, size: Range<Value>) =>
     figure(`${row.component}: total ${what}`, unit, product, count, size);
   const {role, component, hostsEtcd, storageClass, basis, source} = row;
@@ -70,7 +74,7 @@ export const unitsOfLine = <V>(line: {
  * The lines of a bill that meet a condition: `role=etcd`, `region=us-east`, alternatives with "|", several joined with
  * "&"; `like=mc1-etcd` stands for all lines sized like that one.
  */
-export function linesWhere(bill: readonly BillLine[], condition: string): BillLine[] {
+export function filterBillLines(bill: readonly BillLine[], condition: string): BillLine[] {
   const tests = condition.split("&").map((test) => {
     const [key = "", values = ""] = test.split("=");
     return {key, values: values.split("|").map(decodeURIComponent)};
@@ -81,7 +85,7 @@ export function linesWhere(bill: readonly BillLine[], condition: string): BillLi
 }
 
 /** A condition that linesWhere reads; dots are escaped as well, since paths are split at them. */
-export function condition(tests: Readonly<Record<string, string | readonly string[]>>): string {
+export function buildLineSelector(tests: Readonly<Record<string, string | readonly string[]>>): string {
   const written = (value: string) => encodeURIComponent(value).replaceAll(".", "%2E");
   return Object.entries(tests)
     .map(([key, values]) => `${key}=${[values].flat().map(written).join("|")}`)

@@ -1,11 +1,11 @@
-import {type Calculation, readFormula, workOut} from "./arithmetic.js";
-import {once} from "./once.js";
+import {type CompiledFormula, compileFormula, evaluateFormula} from "./arithmetic.js";
+import {memoize} from "./once.js";
 
 /**
  * A formula the model uses: how it is written and what it gives. Its terms are numbers of the model. A test works the
  * text out and compares the two, but for texts that are no formula, whose `prose` says what they are.
  */
-export interface Rule {
+export interface Formula {
   /** What a text in words tells of, where the number is not to be worked out from it. */
   readonly prose?: Prose;
   /** The formula, with names or with values put in. */
@@ -14,7 +14,7 @@ export interface Rule {
   readonly names: readonly string[];
   readonly apply: (...terms: number[]) => number;
   /** The formula as it was read, for so many terms, where its text gives the number. */
-  readonly calculation?: (terms: number) => Calculation;
+  readonly calculation?: (terms: number) => CompiledFormula;
 }
 
 /**
@@ -23,35 +23,35 @@ export interface Rule {
  *
  * @param names the names of its terms in their order, where that is not the order of the text
  */
-export const formula = once((text: string, ...names: string[]): Rule => {
+export const formula = memoize((text: string, ...names: string[]): Formula => {
   const terms = names.length ? names : [...new Set(Array.from(text.matchAll(/\{([^}]*)\}/g), ([, name = ""]) => name))];
   const place = (name = "") => terms.indexOf(name);
-  const write: Rule["write"] = (...given) =>
+  const write: Formula["write"] = (...given) =>
     text
       .replace(/\[([^\]]*\{([^}]*)\}[^\]]*)\]/g, (_, part, name) => (place(name) < given.length ? part : ""))
       .replace(/\{([^}]*)\}/g, (_, name) => given[place(name)] ?? "");
-  return formulaOf(write, terms);
+  return variadicFormula(write, terms);
 });
 
 /** The same where the text depends on how many terms there are; those without names are called as their values are. */
-export function formulaOf(write: Rule["write"], names: readonly string[] = []): Rule {
-  const calculations: Calculation[] = [];
+export function variadicFormula(write: Formula["write"], names: readonly string[] = []): Formula {
+  const calculations: CompiledFormula[] = [];
   const calculation = (terms: number) => {
-    calculations[terms] ??= readFormula(write(...Array.from({length: terms}, (_, index) => `t${index}`)), terms);
+    calculations[terms] ??= compileFormula(write(...Array.from({length: terms}, (_, index) => `t${index}`)), terms);
     return calculations[terms];
   };
-  return {names, write, calculation, apply: (...terms) => workOut(calculation(terms.length), terms)};
+  return {names, write, calculation, apply: (...terms) => evaluateFormula(calculation(terms.length), terms)};
 }
 
 /**
  * The formula of a template whose terms stand behind their names: `{machines}${machines} × {seconds each}${seconds}`. Terms
  * without names are called as their values are.
  */
-export const formulaIn = once((template: readonly string[]): Rule => {
+export const formulaFromTemplate = memoize((template: readonly string[]): Formula => {
   const parts = template.map((part) => part.replace(/\s+/g, " "));
   const text = parts.join("").trim();
   const withTerms = (terms: readonly string[]) => parts.map((part, index) => part + (terms[index] ?? "")).join("");
-  return text.includes("{") ? formula(text) : formulaOf((...terms) => withTerms(terms).trim());
+  return text.includes("{") ? formula(text) : variadicFormula((...terms) => withTerms(terms).trim());
 });
 
 export function inGroups(size: number, terms: readonly string[], write: (...group: string[]) => string): string[] {

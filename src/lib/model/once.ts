@@ -15,7 +15,7 @@ const empty = <T>(): Memory<T> => ({isKnown: false, result: undefined, byObject:
  * @param keysOf what the result depends on, where that is not the arguments as they are
  * @param most beyond so many texts or numbers in the place of one key, all of them are forgotten
  */
-export function once<Given extends unknown[], T>(
+export function memoize<Given extends unknown[], T>(
   make: (...given: Given) => T,
   keysOf?: NoInfer<(...given: Given) => readonly unknown[]>,
   most = 2_000

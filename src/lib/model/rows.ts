@@ -1,7 +1,7 @@
 import type {RuleRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type Estimate, eachLevel} from "./estimates.js";
-import {once} from "./once.js";
+import {memoize} from "./once.js";
 import {fromTable, type SourcedRow, type Value} from "./value.js";
 
 export function estimateIn<R extends SourcedRow & Estimate>(
@@ -17,7 +17,7 @@ export function layoutConstant(id: string, {layoutConstants}: Catalog): Estimate
   return estimateIn("layouts/constants.csv", layoutConstants, id);
 }
 
-const indexOf = once((rows: readonly {readonly id: string}[]) => new Map(rows.map((row) => [row.id, row])));
+const indexOf = memoize((rows: readonly {readonly id: string}[]) => new Map(rows.map((row) => [row.id, row])));
 
 export function rowById<R extends {readonly id: string}>(rows: readonly R[], id: string, file: string): R {
   const row = indexOf(rows).get(id) as R | undefined;

@@ -1,22 +1,22 @@
-import {formula, formulaOf, inGroups, type Rule} from "./formula.js";
-import {figure, fromScenario, placedAt, type Result, type Term} from "./value.js";
+import {type Formula, formula, inGroups, variadicFormula} from "./formula.js";
+import {figure, fromScenario, type Operand, type Result, withLocation} from "./value.js";
 
 const MOST_WRITTEN = 8;
 
-export const largest: Rule = {
+export const largest: Formula = {
   names: [],
   write: (...terms) => `max(${terms.join(", ")})`,
   apply: Math.max
 };
 
-export const smallest: Rule = {
+export const smallest: Formula = {
   names: [],
   write: (...terms) => `min(${terms.join(", ")})`,
   apply: Math.min
 };
 
 /** Long sums are written with their first terms and their number. */
-export const sum: Rule = {
+export const sum: Formula = {
   names: [],
   write: (...terms) => {
     const more = terms.length > MOST_WRITTEN ? [`… (${terms.length} terms)`] : [];
@@ -31,19 +31,19 @@ export const sum: Rule = {
 
 export const product = formula("{count} × {amount per unit}");
 
-export const sumOfProducts = formulaOf((...terms) => inGroups(2, terms, (a, b) => `${a} × ${b}`).join(" + "));
+export const sumOfProducts = variadicFormula((...terms) => inGroups(2, terms, (a, b) => `${a} × ${b}`).join(" + "));
 
 /** The same in thousandths, as from kB to MB. */
-export const thousandthsOfProducts = formulaOf((...terms) => `(${sumOfProducts.write(...terms)}) / 1000`);
+export const thousandthsOfProducts = variadicFormula((...terms) => `(${sumOfProducts.write(...terms)}) / 1000`);
 
-export const productOf = formulaOf((...terms) => terms.join(" × "));
+export const productOf = variadicFormula((...terms) => terms.join(" × "));
 
-export const differenceOf = formula("max(0, {total} − {part})");
+export const clampedDifference = formula("max(0, {total} − {part})");
 
 export const difference = formula("{total} − {part}");
 
 /** Any load above nothing takes one, however small. */
-export const ceilingOfRatio: Rule = {
+export const ceilingOfRatio: Formula = {
   names: ["load", "capacity"],
   write: (load, capacity) => `ceil(${load} / ${capacity})`,
   apply: (load, capacity) => Math.ceil(load / capacity)
@@ -56,7 +56,7 @@ export const MONTHS_PER_YEAR = 12;
 export const cents = formula("{unit price} × {quantity}, to the cent");
 
 /** A sum of amounts in cents: exact, whatever the order. */
-export const sumOfCents: Rule = {
+export const sumOfCents: Formula = {
   write: sum.write,
   names: [],
   apply: (...terms) => terms.reduce((total, term) => total + Math.round(term * 100), 0) / 100
@@ -64,8 +64,8 @@ export const sumOfCents: Rule = {
 
 export const fractionOf = formula("{part} / {total}, or 0 if the total is 0");
 
-export function sumValues<T extends Term>(label: string, unit: string, values: readonly T[]): Result<T[]>;
-export function sumValues(label: string, unit: string, values: readonly Term[]): Term {
+export function sumValues<T extends Operand>(label: string, unit: string, values: readonly T[]): Result<T[]>;
+export function sumValues(label: string, unit: string, values: readonly Operand[]): Operand {
   const [only] = values;
   return values.length === 1 && only !== undefined ? only : figure(label, unit, sum, ...values);
 }
@@ -73,13 +73,13 @@ export function sumValues(label: string, unit: string, values: readonly Term[]):
 type Placed = {readonly id: string} | {readonly name: string};
 
 /** The sum of a figure of several things, each told apart by its id or name; 0 where there are none. */
-export function sumOver<Item extends Placed, T extends Term>(
+export function sumOver<Item extends Placed, T extends Operand>(
   label: string,
   unit: string,
   items: readonly Item[],
   of: (item: Item) => T
 ): Result<T[]> {
-  const terms = items.map((item) => placedAt("id" in item ? item.id : item.name, of(item) as Term));
+  const terms = items.map((item) => withLocation("id" in item ? item.id : item.name, of(item) as Operand));
   return sumValues(label, unit, terms.length ? terms : [fromScenario("layout", `${label}: none`, unit, 0)]) as Result<
     T[]
   >;

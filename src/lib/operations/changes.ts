@@ -1,8 +1,8 @@
 import {greatest, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {plan} from "../plan/plan.js";
-import type {Fillings} from "../text/fill.js";
+import type {MessageParams} from "../text/fill.js";
 import {formatPercent, toThreeDigits} from "../text/format.js";
 import {GIB, nodeFigures, type OwnCluster, quotaOf, scenarioOf} from "../verify/cluster.js";
 import type {VerifyTables} from "../verify/tables.js";
@@ -13,7 +13,8 @@ import {figureOf} from "./pace.js";
 export function changesSince(before: OwnCluster, now: OwnCluster, catalog: Catalog, tables: VerifyTables): string[] {
   const both = <T>(of: (look: OwnCluster) => T) => ({from: of(before), to: of(now)});
   const figure = (id: string) => both((look) => toThreeDigits(figureOf(look, id, tables)));
-  const told = (holds: unknown, id: string, words: Fillings) => (holds ? say(tables, `change/${id}`, words) : []);
+  const told = (holds: unknown, id: string, words: MessageParams) =>
+    holds ? formatMessage(tables, `change/${id}`, words) : [];
   const counts = (["clusters", "machines"] as const).map((noun) => {
     const {from, to} = figure(noun);
     return told(to - from, noun, {to, more: Math.max(0, to - from), fewer: from - to});
@@ -67,5 +68,5 @@ export function changesSince(before: OwnCluster, now: OwnCluster, catalog: Catal
     told(versions.from && versions.to && versions.from !== versions.to, "version", {name: "Kubernetes", ...versions}),
     ...managers
   ].flat();
-  return all.length ? all : [say(tables, "change/none")];
+  return all.length ? all : [formatMessage(tables, "change/none")];
 }

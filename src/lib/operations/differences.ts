@@ -1,11 +1,11 @@
 import type {Catalog} from "../catalog/tables.js";
 import {measurableFigures} from "../catalog/vocabulary.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {numberOf} from "../model/value.js";
-import {largestManaged, type Plan, plan} from "../plan/plan.js";
+import {largestClusterDemand, type Plan, plan} from "../plan/plan.js";
 import {shownValue} from "../scenario/link.js";
 import {targetValue} from "../sizing/targets.js";
-import type {Fillings} from "../text/fill.js";
+import type {MessageParams} from "../text/fill.js";
 import {toThreeDigits} from "../text/format.js";
 import {nodeFigures, type OwnCluster, scenarioOf} from "../verify/cluster.js";
 import {measuredAgainst} from "../verify/compare.js";
@@ -20,8 +20,9 @@ import {ruleOf} from "./pace.js";
  */
 export function differences(own: OwnCluster, madeBy: Plan, catalog: Catalog, tables: VerifyTables): string[] {
   const {measured: factors = {}, ownNodes = {}, ...found} = scenarioOf(own, tables.queries, catalog);
-  const told = (holds: unknown, id: string, words: Fillings) => (holds ? say(tables, `differs/${id}`, words) : []);
-  const {id = "", clusters = 0, machines = 0} = largestManaged(madeBy) ?? {};
+  const told = (holds: unknown, id: string, words: MessageParams) =>
+    holds ? formatMessage(tables, `differs/${id}`, words) : [];
+  const {id = "", clusters = 0, machines = 0} = largestClusterDemand(madeBy) ?? {};
   const {clusters: there = 0, machines: machinesThere = Number.NaN} = found;
   const offPlan = (name: string, is: number, planned: number) => {
     const words = {is: toThreeDigits(is), planned: toThreeDigits(planned), isMore: is > planned};
@@ -49,7 +50,7 @@ export function differences(own: OwnCluster, madeBy: Plan, catalog: Catalog, tab
     const [value, low, high, factor] = [row.measured, row.modelled.low, row.modelled.high, factors[key] ?? 1].map(
       toThreeDigits
     );
-    const cause = say(tables, `cause/${key}`, {isMore: row.place === "above"});
+    const cause = formatMessage(tables, `cause/${key}`, {isMore: row.place === "above"});
     return told(true, "figure", {label: row.label, unit: row.unit, value, low, high, factor, cause});
   });
   const all = [
@@ -58,5 +59,5 @@ export function differences(own: OwnCluster, madeBy: Plan, catalog: Catalog, tab
     told(quota && quota < wanted, "quota", {is: quota, planned: wanted}),
     ...figures
   ].flat();
-  return all.length ? all : [say(tables, "differs/none")];
+  return all.length ? all : [formatMessage(tables, "differs/none")];
 }

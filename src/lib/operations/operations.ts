@@ -3,8 +3,8 @@ import type {Catalog, Operations} from "../catalog/tables.js";
 import {rowById} from "../model/rows.js";
 import type {Plan} from "../plan/plan.js";
 import {usesThanos} from "../sizing/figures.js";
-import {inPieces} from "../text/fill.js";
-import {jsonOrNothing} from "../text/parse.js";
+import {renderMessageParts} from "../text/fill.js";
+import {tryParseJson} from "../text/parse.js";
 import {excludeForwardedSeries} from "../text/promql.js";
 import {planValues} from "./values.js";
 
@@ -24,7 +24,7 @@ export function stepLists(plan: Plan, tables: Operations, catalog: Catalog) {
         id,
         title,
         command: command || queryFor(query),
-        text: inPieces(text, (name) => valueFor(name).filling).map((piece) => ({
+        text: renderMessageParts(text, (name) => valueFor(name).filling).map((piece) => ({
           text: piece.text,
           path: piece.name && valueFor(piece.name).path
         }))
@@ -55,7 +55,7 @@ export function ticksKey({scenario, tier}: Pick<Plan, "scenario" | "tier">): str
 
 /** The ids that are ticked, from a text that was kept; none where the text is not a list of ids. */
 export function ticksOf(text: string | null): ReadonlySet<string> {
-  const ids = jsonOrNothing(text ?? "");
+  const ids = tryParseJson(text ?? "");
   return new Set(Array.isArray(ids) ? ids.filter((id) => typeof id === "string") : []);
 }
 

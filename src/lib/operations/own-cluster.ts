@@ -12,7 +12,7 @@ import {defaultOf} from "../config/flags.js";
 import {supportOf, versionsFor} from "../config/versions.js";
 import type {RoomRow} from "../growth/room.js";
 import {rowById} from "../model/rows.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {lacks} from "../plan/capacity.js";
 import {type Plan, plan as planOf} from "../plan/plan.js";
 import {capiVersions} from "../scenario/fields.js";
@@ -53,7 +53,7 @@ function etcdMends(own: OwnCluster, {targets}: Plan, tables: ConfigTables & Veri
   const [real, quota] = [quotaOf(own), (targetValue(targets, "quota") ?? 0) * GIB];
   if (!real || size < real / 2) return [];
   const defragment = {
-    problem: say(tables, "mend/defragment", {share: formatPercent(size / real), quota: real / GIB}),
+    problem: formatMessage(tables, "mend/defragment", {share: formatPercent(size / real), quota: real / GIB}),
     ...{setting: "etcd", value: "defragmented", command: fileIn(tables.scripts, "etcd/defragment.sh").trimEnd()}
   };
   if (real >= quota) return [defragment];
@@ -61,8 +61,8 @@ function etcdMends(own: OwnCluster, {targets}: Plan, tables: ConfigTables & Veri
   const keepQuota = withPlanned(fileIn(tables.scripts, "etcd/keep-quota.sh"), {quota}).trimEnd();
   return [
     defragment,
-    {problem: say(tables, "mend/quota", {quota: quota / GIB}), ...raised, command: raiseQuota(quota)},
-    {problem: say(tables, "mend/keep-quota"), ...raised, command: keepQuota}
+    {problem: formatMessage(tables, "mend/quota", {quota: quota / GIB}), ...raised, command: raiseQuota(quota)},
+    {problem: formatMessage(tables, "mend/keep-quota"), ...raised, command: keepQuota}
   ];
 }
 
@@ -81,13 +81,17 @@ function limitMends(limits: readonly Limit[], beyond: RoomRow | undefined, catal
     ...limits
       .filter(({id, status}) => status !== "ok" && isOpen(id))
       .map((limit) => ({id: limit.id, use: limitUsed(limit)})),
-    ...(beyond ? [{id: beyond.id, use: say(texts, "mend/beyond", {name: beyond.name, clusters: beyond.clusters})}] : [])
+    ...(beyond
+      ? [{id: beyond.id, use: formatMessage(texts, "mend/beyond", {name: beyond.name, clusters: beyond.clusters})}]
+      : [])
   ];
   const mendOf = (id: string) =>
     id === "series" ? id : (catalog.limits.find((row) => row.id === id)?.mend ?? "clusters");
   return ["clusters", "series"].flatMap((mend) => {
     const {id, use} = uses.find((one) => mendOf(one.id) === mend) ?? {};
-    return id ? {problem: say(texts, `mend-limit/${mend}`, {use}), setting: id, value: "lower", command: ""} : [];
+    return id
+      ? {problem: formatMessage(texts, `mend-limit/${mend}`, {use}), setting: id, value: "lower", command: ""}
+      : [];
   });
 }
 
@@ -143,7 +147,7 @@ function leaderMends({own: {copies, flags}, tuned}: Running, context: ConfigCont
   const name = [...flags.keys()].find((flag) => /leader-elect/.test(flag)) ?? "--leader-elect";
   const elects = flags.get(name) ?? String(defaultOf(context, tuned.component, name, tuned.version) ?? "false");
   if (copies < 2 || elects === "true") return [];
-  const problem = say(texts, "mend/leader", {copies, deployment: tuned.row.deployment});
+  const problem = formatMessage(texts, "mend/leader", {copies, deployment: tuned.row.deployment});
   return [{problem, ...withFlags(tuned, [{name, value: true}])}];
 }
 
@@ -159,7 +163,7 @@ function flagMends({own, tuned}: Running, context: ConfigContext, texts: Tables)
   const [first, ...others] = low;
   if (!first) return [];
   const told = {flag: first.name, own: valueNow(first.name), needed: String(first.value), more: others.length};
-  const problem = say(texts, "mend/flags", {...told, deployment: row.deployment, version: minorOf(version)});
+  const problem = formatMessage(texts, "mend/flags", {...told, deployment: row.deployment, version: minorOf(version)});
   return [{kind: "flags", problem, ...withFlags(tuned, low)}];
 }
 
@@ -211,7 +215,7 @@ function versionMends(own: OwnCluster, context: ConfigContext, texts: Tables, to
   if (!supported.some((row) => row.capi === next)) {
     const platform = !isOwn && own.platform && rowById(catalog.platforms, own.platform, PLATFORMS).label;
     const told = {version: capi, ended, platform, kubernetes: supported[0]?.managementFrom};
-    const problem = say(texts, "mend/version", told);
+    const problem = formatMessage(texts, "mend/version", told);
     return [...flagsAt(own.managers, context), {problem, setting, value: "a version that is supported", command: ""}];
   }
   const patches = path.map((version) => rowById(catalog.capiVersions, `capi-${version}`, "capi/versions.csv").patch);
@@ -224,7 +228,7 @@ function versionMends(own: OwnCluster, context: ConfigContext, texts: Tables, to
   );
   return [
     {
-      problem: say(texts, "mend/upgrade", {version: capi, ended, next, between: path.slice(0, -1)}),
+      problem: formatMessage(texts, "mend/upgrade", {version: capi, ended, next, between: path.slice(0, -1)}),
       ...{setting, value: patch, command: patches.map(commandTo).join("\n")}
     },
     ...flagsAt(upgraded, {...context, versions: {...versions, capi: patch}})
@@ -252,7 +256,12 @@ export function judgeCluster(
     planOf({...plan.scenario, ownNodes: {...plan.scenario.ownNodes, ...ownNodes}}, catalog);
   const verdict = onIts
     ? nodesVerdict(onIts, catalog)
-    : {enough: null, clusters: null, sentence: quotaWords(plan, catalog) + say(catalog, "nodes/unread"), room: []};
+    : {
+        enough: null,
+        clusters: null,
+        sentence: quotaWords(plan, catalog) + formatMessage(catalog, "nodes/unread"),
+        room: []
+      };
   const place = ({needed: {role}}: {needed: OwnNodes}) =>
     verdict.room.findIndex(({id}) => id === `machines/${role === "worker" ? "platform" : role}`);
   const beyond = verdict.room.find(({id, used, capacity}) => used > capacity && !/^machines|^etcd-db/.test(id));

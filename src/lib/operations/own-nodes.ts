@@ -3,7 +3,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {dateText} from "../growth/dates.js";
 import {type Room, roomNow} from "../growth/room.js";
 import {ruleRow} from "../model/rows.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {lacks, nodesNeeded, nodesWords} from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
 import {fields, type Scenario} from "../scenario/fields.js";
@@ -13,7 +13,7 @@ import {formatPercent} from "../text/format.js";
 
 /** Two sets of nodes in words, without the role in which they are alike. */
 export function nodesApart(a: Scenario["ownNodes"], b: Scenario["ownNodes"], texts: Pick<Catalog, "sentences">) {
-  const words = (without: object) => [a, b].map((nodes) => say(texts, "nodes-of", {...nodes, ...without}));
+  const words = (without: object) => [a, b].map((nodes) => formatMessage(texts, "nodes-of", {...nodes, ...without}));
   const [workers, controlPlanes] = [words({controlPlanes: 0}), words({workers: 0})];
   const apart = [workers, controlPlanes].filter(([one, other]) => one !== other);
   return apart.length === 1 && apart[0]?.every(Boolean) ? apart[0] : words({});
@@ -29,7 +29,7 @@ export function quotaWords(plan: Plan, catalog: Catalog): string {
   const own = ofOwnQuota(plan);
   if (own?.status !== "over") return "";
   const share = (own.utilisation * ruleRow(catalog, "quota-alarm").value) / 100;
-  return `${say(catalog, "nodes/quota", {share: formatPercent(share)})} `;
+  return `${formatMessage(catalog, "nodes/quota", {share: formatPercent(share)})} `;
 }
 
 /**
@@ -46,7 +46,7 @@ export function nodesVerdict(plan: Plan, catalog: Catalog, {rows}: Room = roomNo
   const until = (enough && first?.runsOut) || undefined;
   const nodes = sum(ownNodesOf(plan.scenario), (size) => size.nodes);
   const before = quota?.clusters ?? clusters;
-  const sentence = say(catalog, `nodes/${enough ? "enough" : "short"}`, {
+  const sentence = formatMessage(catalog, `nodes/${enough ? "enough" : "short"}`, {
     ...{nodes, clusters, wanted, until: until && dateText(until), first: first?.name, isSeveral: nodes > 1},
     free: plan.scenario.headroomPercent,
     quota: before >= wanted && before < clusters && before
@@ -73,7 +73,7 @@ export function nodeChanges(plan: Plan, limits: readonly Limit[], catalog: Catal
         ? (["nodes", Math.floor(Math.max(1, own.nodes - 1) * times) + 2] as const)
         : ([of, Math.ceil((own[of] * (Math.floor(2 * times) + 1)) / 2)] as const);
     const needed = changes.get(own.role)?.needed ?? own;
-    const why = say(catalog, "nodes/tight", {use: limitUsed(limit), share: formatPercent(limit.utilisation)});
+    const why = formatMessage(catalog, "nodes/tight", {use: limitUsed(limit), share: formatPercent(limit.utilisation)});
     if (least > needed[key]) changes.set(own.role, {own, needed: {...needed, [key]: least}, why});
   }
   return Array.from(changes.values(), ({own, needed, why}) => ({needed, what: nodesWords(own, needed, catalog), why}));

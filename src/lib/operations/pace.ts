@@ -2,7 +2,7 @@ import {median, pairs, sum} from "d3-array";
 import {addMonths} from "../growth/dates.js";
 import type {Estimate} from "../model/estimates.js";
 import {rowById} from "../model/rows.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import {dayText} from "../text/dates.js";
 import {toThreeDigits} from "../text/format.js";
 import type {OwnCluster} from "../verify/cluster.js";
@@ -91,15 +91,17 @@ export function paceOf(all: readonly OwnCluster[], tables: VerifyTables) {
     const kind = jumps.includes(step) ? (step.change > 0 ? "jump" : "drop") : isGap && "gap";
     const {before, after, change} = step;
     const words = {from: dayOf(step.from), to: dayOf(step.to), before, after, change: Math.abs(change)};
-    return kind ? say(tables, `pace/${kind}`, words) : [];
+    return kind ? formatMessage(tables, `pace/${kind}`, words) : [];
   });
   const days = daysApart(looks[0]?.taken ?? "", last.taken);
-  const span = say(tables, "pace/span", {
+  const span = formatMessage(tables, "pace/span", {
     months: days > 45 && Math.round(days / MONTH_DAYS),
     weeks: Math.round(days / 7)
   });
   const none =
-    all.length > 1 && !trends.length ? [say(tables, "pace/none", {days: ruleOf(tables, "least-span") + 1})] : [];
+    all.length > 1 && !trends.length
+      ? [formatMessage(tables, "pace/none", {days: ruleOf(tables, "least-span") + 1})]
+      : [];
   return {span, trends, notes: [...notes, ...none]};
 }
 
@@ -124,7 +126,7 @@ export function outgrowing(pace: Pace): Trend[] {
 }
 
 export const fasterWords = ({id, unit, perMonth}: Trend, tables: VerifyTables) =>
-  say(tables, `faster-what/${id}`, {unit, more: toThreeDigits(perMonth.likely)});
+  formatMessage(tables, `faster-what/${id}`, {unit, more: toThreeDigits(perMonth.likely)});
 
 /** The pace as a scenario says growth. Machines follow the clusters unless their own pace is surely another. */
 export function pacedGrowth(pace: Pace) {

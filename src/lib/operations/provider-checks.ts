@@ -2,7 +2,7 @@ import type {limitedCounts, ProviderLimitRow} from "../catalog/operations-schema
 import type {Edition} from "../catalog/schemas.js";
 import type {Catalog, OperationsPage} from "../catalog/tables.js";
 import {factsOf} from "../catalog/vocabulary.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import type {Plan} from "../plan/plan.js";
 import {statusAt, tightFrom} from "../sizing/limits.js";
 import {formatQuantity} from "../text/format.js";
@@ -72,7 +72,7 @@ function prismCheck(plan: Plan, sizes: OperationsPage["prismSizes"], judge: Judg
   return {
     id: "prism-central/size",
     limit: `Prism Central: ${row?.size}`,
-    capacity: say(catalog, "prism-vms", {from: row?.vmsFrom, to: row?.vmsTo}),
+    capacity: formatMessage(catalog, "prism-vms", {from: row?.vmsFrom, to: row?.vmsTo}),
     demand,
     status: row?.vmsTo ? "ok" : "look",
     advice: row?.printed ?? ""
@@ -85,10 +85,10 @@ function editionCheck(row: Edition, plan: Plan, judge: Judge, catalog: Catalog):
   return {
     id: `edition/${row.id}`,
     limit: `NKP ${row.label}`,
-    capacity: say(catalog, "edition-clusters", row),
+    capacity: formatMessage(catalog, "edition-clusters", row),
     demand,
     status: status === "over" && row.openEnded ? "look" : status,
-    advice: say(catalog, "edition-advice", row)
+    advice: formatMessage(catalog, "edition-advice", row)
   };
 }
 

@@ -1,13 +1,13 @@
 import {sort} from "d3-array";
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
 import {addMonths, dateText, firstOfNextMonth, monthsUntil} from "../growth/dates.js";
-import {type GrowthAhead, growthOf} from "../growth/growth.js";
-import {type Action, actionsOf, whenWords} from "../growth/outlook.js";
+import {forecastGrowth, type GrowthForecast} from "../growth/growth.js";
+import {type Action, scheduleActions, whenWords} from "../growth/outlook.js";
 import type {RoomRow} from "../growth/room.js";
-import {roomAhead} from "../growth/room.js";
-import {roomOf} from "../growth/room-ends.js";
+import {forecastHeadroom} from "../growth/room.js";
+import {createHeadroomSearch} from "../growth/room-ends.js";
 import type {Estimate} from "../model/estimates.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import type {Plan} from "../plan/plan.js";
 import type {Limit} from "../sizing/limits.js";
 import {ownNodesOf} from "../sizing/own-nodes.js";
@@ -48,24 +48,27 @@ export function review(looks: readonly OwnCluster[], plan: Plan, given: Reviewin
   const {catalog, tables, today, limits = [], madeBy} = given;
   const [own, before] = [looks.at(-1) as OwnCluster, looks.at(-2)];
   const judged = judgeCluster(own, plan, catalog, tables, today, limits);
-  const ahead = growthOf(plan.scenario, catalog, today);
+  const ahead = forecastGrowth(plan.scenario, catalog, today);
   const pace = paceOf(looks, tables);
   const [paced, {settings}] = [pacedGrowth(pace), ahead.growth];
   const isPaced = paced && (Object.keys(paced) as (keyof typeof paced)[]).every((key) => settings[key] === paced[key]);
   const isOld = before && daysApart(own.taken, today) > ruleOf(tables, "gap");
-  const notes = [...pace.notes, ...(isOld ? [say(tables, "pace/old", {day: dayOf(own)})] : [])];
+  const notes = [...pace.notes, ...(isOld ? [formatMessage(tables, "pace/old", {day: dayOf(own)})] : [])];
   const faster = fasterThanFleet(pace, own.taken, ahead.months.at(-1)?.fleet.date ?? today, limits, tables);
   const [first] = faster;
   const next = judged.room.length ? nextShortage(ahead) : undefined;
   const sooner = first && !(next && next.date <= first.date) ? first : undefined;
   const byFleet = () => (judged.room.length ? outlookWords(ahead, isPaced ? pace : undefined, tables) : []);
   const outlook = sooner
-    ? [say(tables, "outlook", {span: pace.span, lack: sooner.lack, date: dateText(sooner.date)}), sooner.range]
+    ? [
+        formatMessage(tables, "outlook", {span: pace.span, lack: sooner.lack, date: dateText(sooner.date)}),
+        sooner.range
+      ]
     : byFleet();
   const causes = faster.map((one) =>
-    say(tables, "faster/cause", one === sooner ? {what: one.what} : {...one, date: dateText(one.date)})
+    formatMessage(tables, "faster/cause", one === sooner ? {what: one.what} : {...one, date: dateText(one.date)})
   );
-  const isAtEase = (isPaced || sooner) && outlook.length && !roomOf(ahead).shortagesIn(0).length;
+  const isAtEase = (isPaced || sooner) && outlook.length && !createHeadroomSearch(ahead).shortagesIn(0).length;
   const [heading = "", ...lead] = isAtEase
     ? [...outlook, ...causes, judged.sentence]
     : [judged.sentence, ...outlook, ...causes];
@@ -74,9 +77,9 @@ export function review(looks: readonly OwnCluster[], plan: Plan, given: Reviewin
     /** What is short now comes before what the pace leads to. */
     heading,
     lead: lead.filter(Boolean).join(" "),
-    room: judged.room.length ? atOwnPace(roomAhead(ahead).rows, faster) : [],
+    room: judged.room.length ? atOwnPace(forecastHeadroom(ahead).rows, faster) : [],
     end: ahead.months.at(-1)?.fleet.date,
-    since: before && say(tables, "since", {day: dayOf(before)}),
+    since: before && formatMessage(tables, "since", {day: dayOf(before)}),
     changes: before ? changesSince(before, own, catalog, tables) : [],
     pace: {...pace, notes},
     steps: stepsOf(judged.mends, ahead, faster, tables),
@@ -84,11 +87,11 @@ export function review(looks: readonly OwnCluster[], plan: Plan, given: Reviewin
   };
 }
 
-const nextShortage = (ahead: GrowthAhead) =>
-  ahead.months.slice(1).flatMap(({fleet}) => roomOf(ahead).shortagesIn(fleet.month))[0];
+const nextShortage = (ahead: GrowthForecast) =>
+  ahead.months.slice(1).flatMap(({fleet}) => createHeadroomSearch(ahead).shortagesIn(fleet.month))[0];
 
 /** What runs out next as the fleet grows, and on what growth that rests. */
-function outlookWords(ahead: GrowthAhead, pace: Pace | undefined, tables: VerifyTables): string[] {
+function outlookWords(ahead: GrowthForecast, pace: Pace | undefined, tables: VerifyTables): string[] {
   const {growth, months} = ahead;
   const {mode, clustersPercent, per} = growth.settings;
   const next = nextShortage(ahead);
@@ -101,9 +104,12 @@ function outlookWords(ahead: GrowthAhead, pace: Pace | undefined, tables: Verify
   };
   const [early, late] = [dateAt("high"), dateAt("low")];
   const growing = {span: pace?.span, percent: mode === "compound" && clustersPercent, per, to: last?.clusters};
-  const [date, isMore] = [dateText(next?.date ?? last?.date ?? ""), roomOf(ahead).shortagesIn(0).length > 0];
-  const outlook = say(tables, "outlook", {...growing, lack: next?.lack, date, isMore});
-  return [outlook, say(tables, "outlook-range", early === late ? {} : {early, late})];
+  const [date, isMore] = [
+    dateText(next?.date ?? last?.date ?? ""),
+    createHeadroomSearch(ahead).shortagesIn(0).length > 0
+  ];
+  const outlook = formatMessage(tables, "outlook", {...growing, lack: next?.lack, date, isMore});
+  return [outlook, formatMessage(tables, "outlook-range", early === late ? {} : {early, late})];
 }
 
 type Faster = ReturnType<typeof fasterThanFleet>[number];
@@ -127,9 +133,9 @@ function fasterThanFleet(pace: Pace, taken: string, until: string, limits: reado
     return {
       ...{id, date: addMonths(first, fullIn("likely") - 1)},
       what: fasterWords(trend, tables),
-      lack: say(tables, `faster-lack/${id}`),
-      range: say(tables, "outlook-range", early === late ? {} : {early, late}),
-      note: say(tables, "faster/note"),
+      lack: formatMessage(tables, `faster-lack/${id}`),
+      range: formatMessage(tables, "outlook-range", early === late ? {} : {early, late}),
+      note: formatMessage(tables, "faster/note"),
       /** How many times that of today it is in the end. */
       times: 1 + share * months
     };
@@ -169,11 +175,13 @@ export function trendCells({label, unit, now, perMonth, inYear}: Trend) {
  * What to change, among all that the growth asks for. What both have has the date of the growth, and its words where no
  * command does it. Commands for flags are those of today's fleet and versions, so none are given for a later day.
  */
-function stepsOf(mends: readonly Mend[], ahead: GrowthAhead, faster: readonly Faster[], tables: VerifyTables) {
+function stepsOf(mends: readonly Mend[], ahead: GrowthForecast, faster: readonly Faster[], tables: VerifyTables) {
   const {today, start} = ahead.growth;
   const hasNodes = ownNodesOf(ahead.growth.scenario).length > 0; // without them the hardware is that of a new cluster
-  const actions = actionsOf(ahead, ahead.catalog).filter(({kind}) => hasNodes || !["order", "reserve"].includes(kind));
-  const changes = roomOf(ahead).supplies.hardware.flatMap(({changes = []}) => changes);
+  const actions = scheduleActions(ahead, ahead.catalog).filter(
+    ({kind}) => hasNodes || !["order", "reserve"].includes(kind)
+  );
+  const changes = createHeadroomSearch(ahead).supplies.hardware.flatMap(({changes = []}) => changes);
   const flags = actions.find(({kind, reason}) => kind === "flags" && !reason);
   const areFlagsDue = !flags || whenWords(flags, today) === whenWords({date: today}, today);
   const actionOf = ({kind, setting}: Mend) =>
@@ -181,7 +189,7 @@ function stepsOf(mends: readonly Mend[], ahead: GrowthAhead, faster: readonly Fa
       ? actions.find(({what}) => what === changes.find(({own}) => own.role === setting)?.what)
       : actions.find(({reason}) => reason === (kind === "quota" ? "etcd-db" : setting));
   const step = (date: string | null, problem: string, why = "", command = "") => {
-    return {when: date ? whenWords({date}, today) : say(tables, "undated"), date, problem, why, command};
+    return {when: date ? whenWords({date}, today) : formatMessage(tables, "undated"), date, problem, why, command};
   };
   const ofAction = ({date, what, why}: Action) => step(date, what, why);
   const own = mends.flatMap((mend) => {
@@ -195,7 +203,7 @@ function stepsOf(mends: readonly Mend[], ahead: GrowthAhead, faster: readonly Fa
   const said = [...mends.map(actionOf), areFlagsDue && flags];
   const others = actions.filter((action) => !said.includes(action)).map(ofAction);
   const searches = faster.map(({id, lack, date}) =>
-    step(start, say(tables, `faster-step/${id}`), `${lack} in ${dateText(date)}`)
+    step(start, formatMessage(tables, `faster-step/${id}`), `${lack} in ${dateText(date)}`)
   );
   return sort([...own, ...searches, ...others], ({date}) => (date && date < start ? start : date));
 }

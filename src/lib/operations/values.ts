@@ -1,8 +1,8 @@
 import type {Catalog, Operations} from "../catalog/tables.js";
 import type {Role} from "../catalog/vocabulary.js";
-import {isManaged} from "../cost/cloud.js";
-import {condition, linesWhere} from "../model/bill.js";
-import {once} from "../model/once.js";
+import {isCloudManagedRole} from "../cost/cloud.js";
+import {buildLineSelector, filterBillLines} from "../model/bill.js";
+import {memoize} from "../model/once.js";
 import {rowById} from "../model/rows.js";
 import {walk} from "../plan/explain.js";
 import type {Plan} from "../plan/plan.js";
@@ -53,14 +53,14 @@ function knownValues(plan: Plan, valueAt: ValueAt, catalog: Catalog): Readonly<R
 function pathIn(template: string, plan: Plan): string {
   const {ladder, binding, bill, scenario} = plan;
   const mc = ladder.largestManagementCluster;
-  const isBought = (role: Role) => !scenario.managedControlPlane || !isManaged({role});
+  const isBought = (role: Role) => !scenario.managedControlPlane || !isCloudManagedRole({role});
   const own = bill.filter(({managementCluster}) => managementCluster === mc).map(({role}) => role);
   const of = {
     "{mc}": mc,
     "{binding}": binding,
-    "{own}": condition({managementCluster: mc, role: [...new Set(own)].filter(isBought)}),
-    "{fleet}": condition({role: (["fleet-control-plane", "fleet-workers"] as const).filter(isBought)}),
-    "{workers}": condition({managementCluster: mc, role: ["observability", "controllers", "platform"]})
+    "{own}": buildLineSelector({managementCluster: mc, role: [...new Set(own)].filter(isBought)}),
+    "{fleet}": buildLineSelector({role: (["fleet-control-plane", "fleet-workers"] as const).filter(isBought)}),
+    "{workers}": buildLineSelector({managementCluster: mc, role: ["observability", "controllers", "platform"]})
   };
   return Object.entries(of).reduce((path, [place, value]) => path.replace(place, value), template);
 }
@@ -72,12 +72,12 @@ export type ValueAt = (path: string) => string | number | undefined;
  * where the plan has none there, as the members of an etcd that has no nodes of its own.
  */
 export function valuesByPath(plan: Plan, catalog: Catalog): ValueAt {
-  const rolledOut = once(() => ({rollout: rollout(plan, catalog)}));
+  const rolledOut = memoize(() => ({rollout: rollout(plan, catalog)}));
   return (path) => {
     const keys = path.split(".");
     const condition = keys[0] === "bill" && keys[1]?.includes("=") ? keys[1] : undefined;
     if (!condition) return valueIn(keys[0] === "rollout" ? rolledOut() : plan, keys);
-    const terms = linesWhere(plan.bill, condition).map((line) => valueIn(line, keys.slice(2)));
+    const terms = filterBillLines(plan.bill, condition).map((line) => valueIn(line, keys.slice(2)));
     const numbers = terms.filter((term) => typeof term === "number");
     return numbers.length ? numbers.reduce((sum, term) => sum + term, 0) : undefined;
   };

@@ -1,21 +1,21 @@
 import {groups, maxIndex, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
-import type {SizedRow} from "../model/bill.js";
-import {once} from "../model/once.js";
+import type {BillLineSpec} from "../model/bill.js";
+import {memoize} from "../model/once.js";
 import {ruleRow} from "../model/rows.js";
-import {say} from "../model/say.js";
-import {inNumbers, type Numbers} from "../model/value.js";
+import {formatMessage} from "../model/say.js";
+import {type Evaluated, evaluateAsNumbers} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
-import {contextOf, type Part} from "../sizing/context.js";
+import {createSizingContext, type FleetShare} from "../sizing/context.js";
 import {demandOf} from "../sizing/demand.js";
 import {contextOfPart, isSplit} from "../sizing/environments.js";
 import {tierOf} from "../sizing/guide.js";
-import {ownNodes} from "../sizing/hardware.js";
-import {usesOf} from "../sizing/limit-use.js";
+import {managementNodeCount} from "../sizing/hardware.js";
+import {limitUsage} from "../sizing/limit-use.js";
 import {type Limit, limitsOf, withFixedNodes} from "../sizing/limits.js";
 import {managedFleet} from "../sizing/managed-fleet.js";
-import {atClusters, manage, partsOf} from "../sizing/management.js";
+import {placeManagementClusters, scaleScenario, splitFleet} from "../sizing/management.js";
 import {type OwnNodes, rowOf} from "../sizing/own-nodes.js";
 import {hardwareOf, type Plan, type PlannedHardware, plan} from "./plan.js";
 
@@ -26,7 +26,7 @@ export function isInClass(limit: Pick<Limit, "class">, upTo: LimitClass): boolea
 
 interface Hardware {
   readonly managementClusters: number;
-  readonly rows: readonly Numbers<SizedRow>[];
+  readonly rows: readonly Evaluated<BillLineSpec>[];
 }
 
 export function limitsOnHardware(
@@ -38,23 +38,23 @@ export function limitsOnHardware(
   const several = scenario.regions.length > 1 ? "regional" : "multi";
   const one = scenario.layout === "sharded" ? "sharded" : "single";
   const layout = managementClusters > 1 ? several : one;
-  const given = withFixedNodes({...atClusters(scenario, clusters), managementClusters, layout});
-  return inNumbers(() => {
-    const whole = contextOf(given, catalog);
-    const managed = isSplit(given) ? managedFleet(whole).management : manage(whole);
+  const given = withFixedNodes({...scaleScenario(scenario, clusters), managementClusters, layout});
+  return evaluateAsNumbers(() => {
+    const whole = createSizingContext(given, catalog);
+    const managed = isSplit(given) ? managedFleet(whole).management : placeManagementClusters(whole);
     // a hundred of one size count once, since the fullest one counts
-    const uses = groups(partsOf(managed), (part) => `${part.clusters} ${part.machines}`).map(([, [first]]) => {
-      const part = first as Part;
+    const uses = groups(splitFleet(managed), (part) => `${part.clusters} ${part.machines}`).map(([, [first]]) => {
+      const part = first as FleetShare;
       const context = contextOfPart(part.id, managed, whole);
-      const demand = demandOf(part, ownNodes(context), context);
-      return {...part, uses: usesOf({...managed, demand, rows, fleetTier: tierOf(context).id, context})};
+      const demand = demandOf(part, managementNodeCount(context), context);
+      return {...part, uses: limitUsage({...managed, demand, rows, fleetTier: tierOf(context).id, context})};
     });
     return limitsOf(uses, whole);
   });
 }
 
 /** The smallest number above `low` that is past a border, as `high` is; none beyond the border lies before it again. */
-export function firstPast(low: number, high: number, isPast: (clusters: number) => boolean): number {
+export function bisectFirst(low: number, high: number, isPast: (clusters: number) => boolean): number {
   let [before, past] = [low, high];
   while (past - before > 1) {
     const middle = Math.floor((before + past) / 2);
@@ -75,7 +75,7 @@ interface Shortage {
 function amountAsked(scenario: Scenario, {managementClusters, rows}: Hardware, lack: Shortage, tables: Catalog) {
   const catalog = asOneHas(lack.of, rows.find(({role}) => role === "platform")?.[lack.of].plan, tables);
   return (clusters: number): number => {
-    const {bill, ladder} = plan({...atClusters(scenario, clusters), basis: "demand", managementClusters}, catalog);
+    const {bill, ladder} = plan({...scaleScenario(scenario, clusters), basis: "demand", managementClusters}, catalog);
     const isAsked = ({managementCluster, instances}: (typeof bill)[number]) =>
       managementCluster === ladder.largestManagementCluster && instances === undefined;
     return total(bill.filter(isAsked), lack);
@@ -104,7 +104,7 @@ export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalo
     if (count <= own.nodes) return [];
     const [vcpu = 0, memoryGiB = 0] = sizes.map(({size}) => size);
     const needed = {...own, ...(isWorker ? {nodes: count} : {vcpu, memoryGiB})};
-    const [what, why] = [nodesWords(own, needed, catalog), say(catalog, "nodes/needed", {clusters})];
+    const [what, why] = [nodesWords(own, needed, catalog), formatMessage(catalog, "nodes/needed", {clusters})];
     const of = lacking[maxIndex(sizes, ({count}) => count)]?.of;
     return [{own, needed, of, what, why}];
   });
@@ -112,7 +112,12 @@ export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalo
 
 export function nodesWords(own: OwnNodes, needed: OwnNodes, catalog: Catalog): string {
   const from = `${own.vcpu} vCPU and ${own.memoryGiB} GiB`;
-  return say(catalog, `nodes/${own.role}`, {...needed, from, more: needed.nodes - own.nodes, isMore: own.nodes > 0});
+  return formatMessage(catalog, `nodes/${own.role}`, {
+    ...needed,
+    from,
+    more: needed.nodes - own.nodes,
+    isMore: own.nodes > 0
+  });
 }
 
 /** Nodes grow by halves of what they have: nobody enlarges them by a GiB. */
@@ -124,7 +129,7 @@ const usualWorker = {vcpu: "worker-vcpu", memoryGiB: "worker-memory"} as const;
  * The usual worker has what one's own have, and plenty of the rest: how many it takes is then decided by that alone. Beside
  * etcd's example machines nothing else runs: the limit of the API servers' CPU leaves room for etcd.
  */
-const asOneHas = once((of: Shortage["of"], own: number | undefined, catalog: Catalog): Catalog => {
+const asOneHas = memoize((of: Shortage["of"], own: number | undefined, catalog: Catalog): Catalog => {
   const sizeOf = (id: string, usual: number) => {
     if (id === "usual-fleet-clusters" && own) return 0; // a small fleet, too, stands on both kinds of nodes
     if (id === usualWorker[of]) return Math.max(own ?? usual, usual / 4); // most of less goes to what runs on every node
@@ -141,7 +146,7 @@ export const lacks: readonly Shortage[] = [
   {nodes: "others", of: "memoryGiB", limit: "controller-memory"}
 ];
 
-function total(rows: readonly Numbers<SizedRow>[], {nodes, of}: Shortage): number {
+function total(rows: readonly Evaluated<BillLineSpec>[], {nodes, of}: Shortage): number {
   const own = rows.filter(({role}) => (role === "control-plane" || role === "etcd") === (nodes === "control plane"));
   return sum(own, (row) => row.nodes.plan * row[of].plan);
 }
@@ -163,7 +168,7 @@ export function capacityReached({room, scenario, management, limits}: Plan) {
   const clusters = room.clusters + 1;
   const takes = next.managementClusters;
   const by = takes > management.clusters ? undefined : limits.find(({id}) => id === next.limit);
-  return {clusters, machines: atClusters(scenario, clusters).machines, ...(by && {by}), takes};
+  return {clusters, machines: scaleScenario(scenario, clusters).machines, ...(by && {by}), takes};
 }
 
 export type Lasting = ReturnType<typeof lastingOf>;
@@ -174,12 +179,12 @@ export type Lasting = ReturnType<typeof lastingOf>;
  */
 export function lastingOf({scenario, room, ...now}: Plan, catalog: Catalog) {
   const own = hardwareOf(now);
-  const at = (clusters: number) => hardwareOf(plan(atClusters(scenario, clusters), catalog));
+  const at = (clusters: number) => hardwareOf(plan(scaleScenario(scenario, clusters), catalog));
   const isMore = ({vcpu, memoryGiB, hosts}: PlannedHardware) =>
     hosts && own.hosts ? hosts.plan > own.hosts.plan : vcpu.plan > own.vcpu.plan || memoryGiB.plan > own.memoryGiB.plan;
   const layout = Math.max(scenario.clusters, room.clusters);
   const last = layout > scenario.clusters ? at(layout) : own;
-  const bought = isMore(last) ? firstPast(scenario.clusters, layout, (clusters) => isMore(at(clusters))) - 1 : layout;
+  const bought = isMore(last) ? bisectFirst(scenario.clusters, layout, (clusters) => isMore(at(clusters))) - 1 : layout;
   const more = (of: "nodes" | "vcpu" | "memoryGiB") => Math.max(0, last[of].plan - own[of].plan);
   return {
     bought,

@@ -3,14 +3,14 @@ import type {Catalog} from "../catalog/tables.js";
 import {factsOf, limitSubjectName, type Role} from "../catalog/vocabulary.js";
 import type {BillLineValues, Notice} from "../model/bill.js";
 import {ruleRow} from "../model/rows.js";
-import {notice, say} from "../model/say.js";
+import {createNotice, formatMessage} from "../model/say.js";
 import {numberOf} from "../model/value.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
 import {optionText} from "../scenario/link.js";
-import type {SizedPart} from "../sizing/cluster-sizes.js";
+import type {SizedManagementCluster} from "../sizing/cluster-sizes.js";
 import {limitRowOf} from "../sizing/context.js";
 import {measuredRanges} from "../sizing/demand.js";
-import type {Sized} from "../sizing/figures.js";
+import type {FleetSizing} from "../sizing/figures.js";
 import {flavourOf, hostedClusters, hostedLoads, hostedNodes, sizeIfAlike} from "../sizing/hosted-control-planes.js";
 import {isFatal, type Limit, type LimitValues, limitUsed, plainUse} from "../sizing/limits.js";
 import {formatMinutes, formatQuantity, formatShort, lowerFirst} from "../text/format.js";
@@ -22,7 +22,7 @@ import {versionNotices} from "./version-notices.js";
 
 type Unnoticed = Omit<PlanValues, "notices">;
 
-export function demandNotices(plan: Unnoticed, {sized, bills, context}: Sized): Notice[] {
+export function demandNotices(plan: Unnoticed, {sized, bills, context}: FleetSizing): Notice[] {
   const {catalog} = context;
   const found = [
     limitsOver(plan, catalog),
@@ -59,7 +59,7 @@ export function limitsOver({limits, scenario}: Unnoticed, catalog: Catalog): Not
       const remedy = remedyFor({...limit, needs: limit.needs && numberOf(limit.needs)}, scenario, catalog);
       const use = limitUsed(plainUse(limit));
       const fillings = {managementCluster, limit: lowerFirst(limit.label), use, detail: toSentenceCase(use), remedy};
-      const {obstacle, ...said} = notice(catalog, "limit-over", fillings, {field: fieldOf(id, catalog), source});
+      const {obstacle, ...said} = createNotice(catalog, "limit-over", fillings, {field: fieldOf(id, catalog), source});
       return {...said, code: `limit-${limit.class}`, ...(obstacle && isFatal(limit, catalog) && {obstacle})};
     });
 }
@@ -69,7 +69,7 @@ function flagsNeeded({limits}: Unnoticed, catalog: Catalog): Notice[] {
   return limits.flatMap(({id, withoutFlags, source}) => {
     if (withoutFlags?.status !== "over") return [];
     const use = limitUsed(plainUse(withoutFlags));
-    return notice(catalog, "flags-needed", {use}, {field: fieldOf(id, catalog), source});
+    return createNotice(catalog, "flags-needed", {use}, {field: fieldOf(id, catalog), source});
   });
 }
 
@@ -80,13 +80,13 @@ function advicePassed({limits}: Unnoticed, catalog: Catalog): Notice[] {
     if (id !== "objects-per-type" || status === "over" || numberOf(demand) <= advised) return [];
     const measured = numberOf(capacity);
     const fillings = {managementCluster, demand: formatShort(numberOf(demand)), noun, advised, measured};
-    return notice(catalog, `advice-passed/${id}`, fillings, {field: fieldOf(id, catalog), source});
+    return createNotice(catalog, `advice-passed/${id}`, fillings, {field: fieldOf(id, catalog), source});
   });
 }
 
 function quotaNotKnown({scenario}: Unnoticed, catalog: Catalog) {
   const problem = quotaProblem(scenario, catalog);
-  return problem && notice(catalog, "quota-unknown", problem, {field: problem.field});
+  return problem && createNotice(catalog, "quota-unknown", problem, {field: problem.field});
 }
 
 function fieldOf(limit: string, catalog: Catalog): FieldKey {
@@ -94,7 +94,7 @@ function fieldOf(limit: string, catalog: Catalog): FieldKey {
 }
 
 /** One in each region is what one for all gives way to, whatever each of them uses. */
-function raised({management, limits, scenario}: Unnoticed, sized: readonly SizedPart[], catalog: Catalog) {
+function raised({management, limits, scenario}: Unnoticed, sized: readonly SizedManagementCluster[], catalog: Catalog) {
   if (scenario.managementClusters !== "auto" || !management.raised) return undefined;
   const clusters = numberOf(management.clusters);
   const regions = new Set(sized.map(({part}) => part.region)).size;
@@ -109,7 +109,7 @@ function raised({management, limits, scenario}: Unnoticed, sized: readonly Sized
   const isByLimit = top && (isOneEach ? needs(top) > 1 : needs(top) >= clusters);
   const areAlike = sized.some(({isStandard}) => isStandard);
   const why = [isByLimit && "limit", areAlike && "alike"].filter(Boolean).join("-") || "largest";
-  return notice(catalog, `raised-by-limit/${why}`, {
+  return createNotice(catalog, `raised-by-limit/${why}`, {
     clusters,
     regions: isOneEach && regions,
     limit: top && lowerFirst(top.label),
@@ -118,7 +118,7 @@ function raised({management, limits, scenario}: Unnoticed, sized: readonly Sized
 }
 
 /** What all management clusters use of a limit together, as a share of what one may use. */
-function usedInAll(limit: string, sized: readonly SizedPart[]): number {
+function usedInAll(limit: string, sized: readonly SizedManagementCluster[]): number {
   const own = sized.flatMap(({uses}) => uses().filter(({row}) => row.id === limit));
   return own.reduce((sum, {filled}) => sum + numberOf(filled), 0);
 }
@@ -126,7 +126,7 @@ function usedInAll(limit: string, sized: readonly SizedPart[]): number {
 const MOST_NAMED = 3;
 
 /** One notice for each unit of the ranges, and one where no fleet of this size was measured. An estimate is one at any size. */
-function extrapolated(plan: Unnoticed, sized: readonly SizedPart[], catalog: Catalog): Notice[] {
+function extrapolated(plan: Unnoticed, sized: readonly SizedManagementCluster[], catalog: Catalog): Notice[] {
   const most = Math.max(...sized.map(({part}) => numberOf(part.clusters)));
   const {value: known, source} = ruleRow(catalog, "measured-clusters");
   const passed = measuredRanges(plan, catalog).flatMap(({constant, here, beyond}) =>
@@ -138,13 +138,13 @@ function extrapolated(plan: Unnoticed, sized: readonly SizedPart[], catalog: Cat
     const figures = rows.map(({label}) => (label.startsWith("Ironic") ? label : lowerFirst(label)));
     const [least = 0, most = 0] = extent(rows, ({measuredTo}) => measuredTo);
     const fillings = {here, figures, count: figures.length, least, most: most > least && most};
-    return notice(catalog, `extrapolated/${figures.length > MOST_NAMED ? "many" : "few"}`, fillings, {source});
+    return createNotice(catalog, `extrapolated/${figures.length > MOST_NAMED ? "many" : "few"}`, fillings, {source});
   });
-  return most > known ? [notice(catalog, "extrapolated/fleet", {known, most}, {source}), ...notices] : notices;
+  return most > known ? [createNotice(catalog, "extrapolated/fleet", {known, most}, {source}), ...notices] : notices;
 }
 
 /** How many times the hardware of the demand the guide asks for, each by a plan of its own, and the roles that cause it. */
-function guideAboveDemand({bases}: Unnoticed, bills: Sized["bills"], catalog: Catalog) {
+function guideAboveDemand({bases}: Unnoticed, bills: FleetSizing["bills"], catalog: Catalog) {
   const {value: least} = ruleRow(catalog, "guide-above-demand");
   const [vcpu, askedVcpu] = [numberOf(bases.guide.vcpu.plan), numberOf(bases.demand.vcpu.plan)];
   const [memory, askedMemory] = [numberOf(bases.guide.memoryGiB.plan), numberOf(bases.demand.memoryGiB.plan)];
@@ -154,7 +154,7 @@ function guideAboveDemand({bases}: Unnoticed, bills: Sized["bills"], catalog: Ca
     .filter((part) => part.asked > 0 && part.guide > least * part.asked)
     .sort((a, b) => b.guide - b.asked - (a.guide - a.asked))
     .map(({name, guide, asked}) => `${name} (${Math.round(guide / asked)}×)`);
-  return notice(catalog, "guide-above-demand", {
+  return createNotice(catalog, "guide-above-demand", {
     times: Math.round(10 * times) / 10,
     ...{vcpu, memory, managers: managersOf(bills.guide())},
     ...{askedVcpu, askedMemory, askedManagers: managersOf(bills.demand())},
@@ -173,7 +173,7 @@ const partsOfManagers: readonly {readonly name: string; readonly roles: readonly
 ];
 
 /** The vCPU of control planes and of workers by the guide and by demand, over all management clusters. */
-function vcpuByPart(bills: Sized["bills"]) {
+function vcpuByPart(bills: FleetSizing["bills"]) {
   return partsOfManagers.map(({name, roles}) => {
     const sum = (bill: readonly BillLineValues[]) =>
       bill.reduce((all, {role, total}) => all + (roles.includes(role) ? numberOf(total.vcpu.plan) : 0), 0);
@@ -183,20 +183,21 @@ function vcpuByPart(bills: Sized["bills"]) {
 
 function providerNotCounted({scenario: {provider}}: Unnoticed, catalog: Catalog) {
   const {measured = "nothing", isUnknown} = factsOf(provider);
-  if (isUnknown) return notice(catalog, "provider-not-counted/unknown");
+  if (isUnknown) return createNotice(catalog, "provider-not-counted/unknown");
   if (measured === "objects") return undefined;
-  return notice(catalog, `provider-not-counted/${measured}-measured`, {provider: factsOf(provider).name});
+  return createNotice(catalog, `provider-not-counted/${measured}-measured`, {provider: factsOf(provider).name});
 }
 
 function workersInPools({scenario, demand}: Unnoticed, catalog: Catalog) {
   const {workersIn, provider} = scenario;
   if (workersIn === "machine-deployments") return undefined;
   const pools = demand.managementClusters.flatMap(({pools}) => pools ?? []);
-  if (!pools.length) return notice(catalog, "no-machine-pools", {provider: optionText(fields.provider, provider)});
+  if (!pools.length)
+    return createNotice(catalog, "no-machine-pools", {provider: optionText(fields.provider, provider)});
   if (workersIn === "managed-pools" && planesOf(scenario).every((machines) => machines > 0))
-    return notice(catalog, "pools-not-managed");
+    return createNotice(catalog, "pools-not-managed");
   const isEach = pools.some(({machineObjects}) => numberOf(machineObjects) > 0);
-  return notice(catalog, `machine-pools/${isEach ? "each" : "others"}`);
+  return createNotice(catalog, `machine-pools/${isEach ? "each" : "others"}`);
 }
 
 function planesOf({classes, controlPlaneMachines}: Scenario): readonly number[] {
@@ -206,12 +207,13 @@ function planesOf({classes, controlPlaneMachines}: Scenario): readonly number[] 
 /** Where clusters without control-plane machines have their control planes. */
 function controlPlanesElsewhere({scenario}: Unnoticed, catalog: Catalog) {
   const isManaged = scenario.hostedControlPlanes === "managed";
-  if (!planesOf(scenario).includes(0)) return !isManaged && notice(catalog, "nothing-hosted");
-  return isManaged && notice(catalog, "control-planes-managed");
+  if (!planesOf(scenario).includes(0)) return !isManaged && createNotice(catalog, "nothing-hosted");
+  return isManaged && createNotice(catalog, "control-planes-managed");
 }
 
-function hostedNotices({scenario, bill}: Unnoticed, sized: readonly SizedPart[], catalog: Catalog) {
-  const hostedOn = ({part, context}: SizedPart) => Math.round(numberOf(hostedClusters(part, context) ?? -1));
+function hostedNotices({scenario, bill}: Unnoticed, sized: readonly SizedManagementCluster[], catalog: Catalog) {
+  const hostedOn = ({part, context}: SizedManagementCluster) =>
+    Math.round(numberOf(hostedClusters(part, context) ?? -1));
   const most = greatest(sized, hostedOn);
   if (!most || hostedOn(most) < 0) return [];
   const {part, context} = most;
@@ -224,7 +226,7 @@ function hostedNotices({scenario, bill}: Unnoticed, sized: readonly SizedPart[],
   const fullest = greatest(loads, ({nodes}) => numberOf(nodes))?.name;
   const fillings = {nodes, fullest, isOpen, clusters: hostedOn(most), pods, more: more > 0 && more, atOnce};
   const ids = ["control-planes-hosted", ...(hostedOn(most) > atOnce ? ["hosted-surge", `hosted-pace/${flavour}`] : [])];
-  return ids.map((id) => notice(catalog, id, fillings));
+  return ids.map((id) => createNotice(catalog, id, fillings));
 }
 
 /** Hosted control planes whose clusters, if all are alike, have just passed a size of their maker's. */
@@ -233,7 +235,7 @@ function betweenSizes({scenario, bill}: Unnoticed, catalog: Catalog) {
   if (!size) return undefined;
   const {label, cores, memoryGiB, source} = size;
   const workers = Math.round(scenario.machines / scenario.clusters);
-  return notice(catalog, "hosted-between-sizes", {workers, size: label, cores, memoryGiB}, {source});
+  return createNotice(catalog, "hosted-between-sizes", {workers, size: label, cores, memoryGiB}, {source});
 }
 
 /** Three machines that carry everything: a fleet that nobody has to plan. */
@@ -241,7 +243,7 @@ function smallFleet({scenario, bill}: Unnoticed, catalog: Catalog) {
   const [only, ...others] = bill;
   const isOne = only?.role === "control-plane" && !others.length && scenario.hosts === "existing";
   const isSmall = isOne && scenario.clusters <= ruleRow(catalog, "small-fleet-clusters").value;
-  return isSmall && notice(catalog, "small-fleet");
+  return isSmall && createNotice(catalog, "small-fleet");
 }
 
 /** A platform on as many nodes as its maker says can ask for more than the largest of them have. */
@@ -249,13 +251,13 @@ function nodesTooSmall({platform, bill}: Unnoticed, catalog: Catalog) {
   const own = bill.filter(({managementCluster, role}) => managementCluster && role !== "hosted-control-planes");
   const asked = sum(platform?.parts ?? [], ({memoryGiB}) => numberOf(memoryGiB.plan));
   const has = sum(own, ({total}) => numberOf(total.memoryGiB.plan));
-  return own.length > 0 && asked > has && notice(catalog, "nodes-too-small", {asked, has});
+  return own.length > 0 && asked > has && createNotice(catalog, "nodes-too-small", {asked, has});
 }
 
 /** Two fleets of a size may differ by ten times in what they store, and nobody can know by which. */
 function seriesNotMeasured({scenario, totals}: Unnoticed, catalog: Catalog) {
   if (!scenario.centraliseMetrics || scenario.seriesPerCluster !== "auto") return undefined;
-  return notice(catalog, "series-not-measured", {stored: formatShort(numberOf(totals.objectTB.plan))});
+  return createNotice(catalog, "series-not-measured", {stored: formatShort(numberOf(totals.objectTB.plan))});
 }
 
 /** With many applications Argo CD is never done before it looks at all of them again. Flux takes memory for each at once. */
@@ -263,14 +265,14 @@ function slowSync({platform}: Unnoticed, catalog: Catalog) {
   const sync = platform?.syncMinutes;
   if (!sync) {
     const flux = platform?.id === "flux" && platform.parts.find(({id}) => id === "flux");
-    return flux && notice(catalog, "flux-at-once", {most: formatShort(numberOf(flux.memoryGiB.high))});
+    return flux && createNotice(catalog, "flux-at-once", {most: formatShort(numberOf(flux.memoryGiB.high))});
   }
   if (numberOf(sync.byDefault.likely) <= ruleRow(catalog, "argo-reconciliation").value) return undefined;
   const [byDefault, tuned] = [sync.byDefault, sync.tuned].map(({likely}) => formatMinutes(numberOf(likely)));
-  return notice(catalog, "gitops-sync", {byDefault, tuned});
+  return createNotice(catalog, "gitops-sync", {byDefault, tuned});
 }
 
-function fullQueue({scenario}: Unnoticed, sized: readonly SizedPart[], catalog: Catalog) {
+function fullQueue({scenario}: Unnoticed, sized: readonly SizedManagementCluster[], catalog: Catalog) {
   const {seconds, workers = ruleRow(catalog, "own-operator-workers").value} = scenario.ownTenant;
   const clusters = Math.max(...sized.map(({part}) => numberOf(part.clusters)));
   const objects = Math.round((scenario.tenants.own ?? 0) * clusters);
@@ -278,13 +280,13 @@ function fullQueue({scenario}: Unnoticed, sized: readonly SizedPart[], catalog: 
   const work = (each * objects) / 60;
   if (work <= every * workers) return undefined;
   if (seconds === undefined)
-    return notice(catalog, "own-pace-unknown", {objects, seconds: formatShort((60 * every * workers) / objects)});
+    return createNotice(catalog, "own-pace-unknown", {objects, seconds: formatShort((60 * every * workers) / objects)});
   const takes = formatMinutes(work / Math.max(1, workers));
-  return notice(catalog, "own-queue", {takes, objects, every: `${every} min`, workers: Math.ceil(work / every)});
+  return createNotice(catalog, "own-queue", {takes, objects, every: `${every} min`, workers: Math.ceil(work / every)});
 }
 
 function shardsNotUsed({scenario: {shards}, management: {layout}}: Unnoticed, catalog: Catalog) {
-  return shards !== "auto" && layout !== "sharded" && notice(catalog, "shards-not-used", {shards});
+  return shards !== "auto" && layout !== "sharded" && createNotice(catalog, "shards-not-used", {shards});
 }
 
 /**
@@ -295,7 +297,7 @@ function providerPerCluster({scenario: {provider, machines}, management}: Unnoti
   const maker = factsOf(provider).maker;
   if (!maker || numberOf(management.clusters) < 2) return undefined;
   const {value: most, source} = limitRowOf(maker.limit, catalog);
-  return machines > most && notice(catalog, "maker-each", {maker: maker.name, machines, most}, {source});
+  return machines > most && createNotice(catalog, "maker-each", {maker: maker.name, machines, most}, {source});
 }
 
 /** What mends a limit that is over with the flags of the plan set; undefined where nothing does. */
@@ -305,6 +307,6 @@ export function remedyFor(
   catalog: Catalog
 ): string | undefined {
   const clusters = needs !== null && needs > 1 && needs <= scenario.clusters ? needs : undefined; // each manages one at least
-  if (id === "client-wave") return say(catalog, "remedy-sync-period", {of: limitSubjectName(of), clusters});
-  return clusters === undefined ? undefined : say(catalog, "remedy-clusters", {clusters});
+  if (id === "client-wave") return formatMessage(catalog, "remedy-sync-period", {of: limitSubjectName(of), clusters});
+  return clusters === undefined ? undefined : formatMessage(catalog, "remedy-clusters", {clusters});
 }

@@ -2,16 +2,16 @@ import type {BillRow, StatedTotal} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {linesAlike} from "../cost/cost.js";
 import {boughtTotals} from "../cost/hardware.js";
-import {BILL, linesWhere} from "../model/bill.js";
+import {BILL, filterBillLines} from "../model/bill.js";
 import {type Explanation, explaining} from "../model/explanation.js";
-import {once} from "../model/once.js";
+import {memoize} from "../model/once.js";
 import {ruleValue} from "../model/rows.js";
 import {product, sumOfCents, sumValues} from "../model/sums.js";
-import {figure, fromScenario, fromTable, placedAt, type Value} from "../model/value.js";
+import {figure, fromScenario, fromTable, type Value, withLocation} from "../model/value.js";
 import {rolloutWith} from "../rollout/rollout.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
 import {unescaped} from "../text/format.js";
-import {type Plan, type PlanValues, plan, planWith} from "./plan.js";
+import {buildPlan, type Plan, type PlanValues, plan} from "./plan.js";
 
 /**
  * Explains a number of the plan: a tree of formulas down to inputs of the scenario and rows of data/.
@@ -45,7 +45,7 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
   }
   const [list, part = "", inPart = ""] = keys;
   const among = <Line>(lines: readonly Line[] = [], idOf: (line: Line) => string, condition: string) => {
-    const asked = new Set(linesWhere(bill, condition).map(({id}) => id));
+    const asked = new Set(filterBillLines(bill, condition).map(({id}) => id));
     return lines.filter((line) => asked.has(idOf(line)));
   };
   const sumAmong = (condition: string, rest: readonly string[], lines: readonly {readonly id: string}[] = []) => {
@@ -64,8 +64,8 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
   return at(totals, keys.slice(2));
 }
 
-const explainedOf = once(
-  ({scenario}: Plan, catalog: Catalog): PlanValues => explaining(() => planWith(scenario, catalog))
+const explainedOf = memoize(
+  ({scenario}: Plan, catalog: Catalog): PlanValues => explaining(() => buildPlan(scenario, catalog))
 );
 
 function sumOver(
@@ -76,7 +76,7 @@ function sumOver(
 ): Explanation {
   const terms = lines.flatMap((line) => {
     const at = keys.reduce<unknown>(step, line);
-    return isExplanation(at) ? [explaining(() => placedAt(line.id, at))] : [];
+    return isExplanation(at) ? [explaining(() => withLocation(line.id, at))] : [];
   });
   const [first] = terms;
   if (!first) throw new Error(missing);
@@ -185,7 +185,7 @@ function step(value: unknown, part: string): unknown {
 type Named = Partial<Readonly<Record<"id" | "lineId" | "role" | "metric", string>>>;
 
 /** Ids, or else those of the line of the bill, count before metrics, and metrics before roles; of equal names the first. */
-const namesIn = once((list: readonly Named[]): Map<string, unknown> => {
+const namesIn = memoize((list: readonly Named[]): Map<string, unknown> => {
   const names = new Map<string, unknown>();
   const add = (key: string | undefined, value: unknown) => {
     if (key !== undefined && !names.has(key)) names.set(key, value);

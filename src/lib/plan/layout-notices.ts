@@ -1,10 +1,10 @@
 import {sum} from "d3-array";
 import type {Notice} from "../model/bill.js";
 import {layoutConstant} from "../model/rows.js";
-import {notice} from "../model/say.js";
+import {createNotice} from "../model/say.js";
 import {numberOf} from "../model/value.js";
-import type {Context} from "../sizing/context.js";
-import type {FiguresValues, Sized} from "../sizing/figures.js";
+import type {SizingContext} from "../sizing/context.js";
+import type {FiguresValues, FleetSizing} from "../sizing/figures.js";
 import {isBeyondLarge} from "../sizing/guide.js";
 import {
   hasResidencyElsewhere,
@@ -12,14 +12,14 @@ import {
   inOneRegion,
   type ManagedRegion,
   managedRegions,
-  type Placement,
-  takesTwo
+  needsSecondManagementCluster,
+  type Placement
 } from "../sizing/management.js";
 
 type Planned = Pick<FiguresValues, "scenario" | "management" | "tier">;
-type Check = (plan: Planned, made: Sized) => Notice | false | undefined;
+type Check = (plan: Planned, made: FleetSizing) => Notice | false | undefined;
 
-export const layoutNotices = (plan: Planned, made: Sized): Notice[] =>
+export const layoutNotices = (plan: Planned, made: FleetSizing): Notice[] =>
   checks.flatMap((check) => check(plan, made) || []);
 
 const checks: readonly Check[] = [
@@ -44,34 +44,34 @@ const namesOf = (regions: readonly ManagedRegion[]) => ({
   managers: [...new Set(regions.map(({managedFrom}) => managedFrom))]
 });
 
-function managedRemotely(plan: Planned, {context: {catalog}}: Sized) {
+function managedRemotely(plan: Planned, {context: {catalog}}: FleetSizing) {
   const {layout, regions, environments} = plan.management;
   const without = environments ? afar(plan) : regions.filter(({managementClusters}) => !numberOf(managementClusters));
   if (!without.length) return undefined;
   const names = namesOf(without);
-  if (environments) return notice(catalog, "regions-ignored/environments", names);
-  if (!inOneRegion(layout)) return notice(catalog, "regions-without-management-cluster", names);
-  return notice(catalog, "regions-ignored", {first: names.managers, others: names.regions});
+  if (environments) return createNotice(catalog, "regions-ignored/environments", names);
+  if (!inOneRegion(layout)) return createNotice(catalog, "regions-without-management-cluster", names);
+  return createNotice(catalog, "regions-ignored", {first: names.managers, others: names.regions});
 }
 
-function residencyBroken(plan: Planned, {context: {catalog, scenario}}: Sized) {
+function residencyBroken(plan: Planned, {context: {catalog, scenario}}: FleetSizing) {
   const broken = afar(plan).filter(({name}) => scenario.residency.includes(name));
   const id = inOneRegion(plan.management.layout) ? "residency/layout" : "residency/too-few";
-  return broken.length > 0 && notice(catalog, id, namesOf(broken));
+  return broken.length > 0 && createNotice(catalog, id, namesOf(broken));
 }
 
-function remoteForbidden(plan: Planned, {context: {catalog, scenario}}: Sized) {
+function remoteForbidden(plan: Planned, {context: {catalog, scenario}}: FleetSizing) {
   const broken = scenario.remoteManagement ? [] : afar(plan);
-  return broken.length > 0 && notice(catalog, "remote-management", namesOf(broken));
+  return broken.length > 0 && createNotice(catalog, "remote-management", namesOf(broken));
 }
 
-function hostedFromAfar(_: Planned, {subfleets, context: {catalog}}: Sized) {
+function hostedFromAfar(_: Planned, {subfleets, context: {catalog}}: FleetSizing) {
   const hosted = subfleets.filter(({context}) => hostsControlPlanes(context.scenario));
   const broken = hosted.flatMap((one) => afar(one));
-  return broken.length > 0 && notice(catalog, "hosted-from-afar", namesOf(broken));
+  return broken.length > 0 && createNotice(catalog, "hosted-from-afar", namesOf(broken));
 }
 
-function numberNotUsed({management, scenario}: Planned, {context: {catalog}}: Sized) {
+function numberNotUsed({management, scenario}: Planned, {context: {catalog}}: FleetSizing) {
   const {clusters, managementClusters: wanted} = scenario;
   const planned = numberOf(management.clusters);
   if (wanted === "auto" || wanted === planned) return undefined;
@@ -81,13 +81,13 @@ function numberNotUsed({management, scenario}: Planned, {context: {catalog}}: Si
     : (management.environments?.length ?? 1) > 1 && planned < Math.max(clusters, wanted)
       ? "environments"
       : "fleet";
-  return notice(catalog, `management-clusters-not-used/${reason}`, {wanted, clusters, planned});
+  return createNotice(catalog, `management-clusters-not-used/${reason}`, {wanted, clusters, planned});
 }
 
-function whySeveral({management, scenario, tier}: Planned, {subfleets, context: {catalog}}: Sized) {
+function whySeveral({management, scenario, tier}: Planned, {subfleets, context: {catalog}}: FleetSizing) {
   const managementClusters = numberOf(management.clusters);
   if (managementClusters === 1)
-    return scenario.layout === "multi" && scenario.clusters > 1 && notice(catalog, "several-not-needed");
+    return scenario.layout === "multi" && scenario.clusters > 1 && createNotice(catalog, "several-not-needed");
   if (scenario.layout !== "auto" || management.raised || managementClusters === subfleets.length) return undefined;
   const isKept = hasResidencyElsewhere(scenario);
   if (scenario.managementClusters !== "auto")
@@ -95,29 +95,31 @@ function whySeveral({management, scenario, tier}: Planned, {subfleets, context: 
       !isKept &&
       !isBeyondLarge(tier.id) &&
       subfleets.length < 2 &&
-      notice(catalog, "several-as-set", {managementClusters})
+      createNotice(catalog, "several-as-set", {managementClusters})
     );
-  if (isKept) return notice(catalog, "several-as-kept", {regions: scenario.residency});
-  return scenario.regions.length > 1 && hostsControlPlanes(scenario) && notice(catalog, "several-as-hosted");
+  if (isKept) return createNotice(catalog, "several-as-kept", {regions: scenario.residency});
+  return scenario.regions.length > 1 && hostsControlPlanes(scenario) && createNotice(catalog, "several-as-hosted");
 }
 
 /** One management cluster where the answers take two. */
-function tooFew(_: Planned, {subfleets, context: {catalog}}: Sized) {
+function tooFew(_: Planned, {subfleets, context: {catalog}}: FleetSizing) {
   const alone = subfleets.find(
-    ({sized, context}) => sized.length === 1 && context.scenario.clusters > 1 && takesTwo(context)
+    ({sized, context}) => sized.length === 1 && context.scenario.clusters > 1 && needsSecondManagementCluster(context)
   );
   if (!alone) return undefined;
   const {upgradeFirst, outageMinutes} = alone.context.scenario;
-  return notice(catalog, upgradeFirst === "part" ? "takes-two/upgrade" : "takes-two/outage", {minutes: outageMinutes});
+  return createNotice(catalog, upgradeFirst === "part" ? "takes-two/upgrade" : "takes-two/outage", {
+    minutes: outageMinutes
+  });
 }
 
 /** Numbers of clusters that the environments were given, and do not have. */
-function proportions({scenario, management: {environments = []}}: Planned, {context: {catalog}}: Sized) {
+function proportions({scenario, management: {environments = []}}: Planned, {context: {catalog}}: FleetSizing) {
   const given = sum(scenario.environments, ({clusters}) => clusters);
   const isByClasses = scenario.environments.some(({classes, share, clusters}) => classes && (share ?? clusters));
   if (!isByClasses && (!given || given === scenario.clusters)) return undefined;
   const sizes = environments.map(({name, workloadClusters}) => `${numberOf(workloadClusters)} in ${name}`);
-  return notice(catalog, `environment-sizes/${isByClasses ? "classes" : "fleet"}`, {
+  return createNotice(catalog, `environment-sizes/${isByClasses ? "classes" : "fleet"}`, {
     given,
     clusters: scenario.clusters,
     sizes
@@ -125,13 +127,13 @@ function proportions({scenario, management: {environments = []}}: Planned, {cont
 }
 
 /** Whether sites had better pull their state from Git than be reached from a management cluster. */
-export const shouldPull = ({scenario, catalog}: Pick<Context, "scenario" | "catalog">) =>
+export const shouldPull = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">) =>
   scenario.connection === "unsteady" &&
   !hostsControlPlanes(scenario) &&
   scenario.clusters >= numberOf(layoutConstant("pulling-sites", catalog).likely);
 
-function sitesPull({scenario}: Planned, {context}: Sized) {
+function sitesPull({scenario}: Planned, {context}: FleetSizing) {
   if (scenario.connection === "steady") return undefined;
   const id = shouldPull(context) ? "pull" : hostsControlPlanes(scenario) ? "hosted" : "few";
-  return notice(context.catalog, `unsteady/${id}`, {clusters: scenario.clusters});
+  return createNotice(context.catalog, `unsteady/${id}`, {clusters: scenario.clusters});
 }

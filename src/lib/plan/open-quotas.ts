@@ -1,6 +1,6 @@
 import type {Catalog} from "../catalog/tables.js";
-import {notice, say} from "../model/say.js";
-import {type Numbers, numberOf, type Value} from "../model/value.js";
+import {createNotice, formatMessage} from "../model/say.js";
+import {type Evaluated, numberOf, type Value} from "../model/value.js";
 import {fields, type Scenario} from "../scenario/fields.js";
 import {type Needed, quotaRows, quotasOver, quotasText, type UncheckedQuotaValues} from "../sizing/quotas.js";
 import type {Plan, PlanValues} from "./values.js";
@@ -31,7 +31,7 @@ export function quotaNotice(plan: Quotas, catalog: Catalog, start = plan) {
   const [request, look] = [needed, unknown.flatMap(toLookUp)].map((some) => quotasText(some, plan.scenario, catalog));
   const inOthers = over.some(({places}) => quotasOver(places).length > 1);
   const isDefault = over.some(({isEntered}) => !isEntered);
-  return notice(
+  return createNotice(
     catalog,
     `quotas/${request ? "ask" : "look"}`,
     {request, look, inOthers, isDefault},
@@ -54,7 +54,7 @@ export function quotaProblem({provider, regions, quota, quotaEach}: Scenario, ca
   const [given, each] = [stray(quota, [...ids, ...placed]), stray(quotaEach, ids)];
   const name = given ?? each;
   if (name === undefined) return undefined;
-  const message = say(catalog, "quota/unknown", {
+  const message = formatMessage(catalog, "quota/unknown", {
     provider,
     ids: ids.join(", "),
     places: given?.includes("@") === true && places,
@@ -64,7 +64,7 @@ export function quotaProblem({provider, regions, quota, quotaEach}: Scenario, ca
 }
 
 /** A line of the table of quotas; "unchecked" lacks one of its two numbers, "raised" the real one. */
-export interface QuotaLine extends Numbers<UncheckedQuotaValues> {
+export interface QuotaLine extends Evaluated<UncheckedQuotaValues> {
   readonly capacity?: number;
   readonly isEntered?: boolean;
   readonly status: Plan["quotas"][number]["status"] | "unchecked" | "raised";
@@ -73,13 +73,15 @@ export interface QuotaLine extends Numbers<UncheckedQuotaValues> {
 
 export function quotaLines({quotas, uncheckedQuotas, scenario}: Plan, catalog: Catalog): QuotaLine[] {
   const checked = quotas.map((quota): QuotaLine => {
-    if (isRaised(quota, scenario)) return {...quota, status: "raised", toDo: say(catalog, "quota/raised")};
+    if (isRaised(quota, scenario)) return {...quota, status: "raised", toDo: formatMessage(catalog, "quota/raised")};
     const endsAt = quota.endsAt <= fields.clusters.max && quota.endsAt;
     const toDo =
-      quota.status === "over" ? quotasText([quota], scenario, catalog) : say(catalog, "quota/enough", {endsAt});
+      quota.status === "over"
+        ? quotasText([quota], scenario, catalog)
+        : formatMessage(catalog, "quota/enough", {endsAt});
     return {...quota, toDo};
   });
-  const toDo = ({demand}: Numbers<UncheckedQuotaValues>) =>
-    say(catalog, demand === null ? "quota/not-counted" : "quota/no-default");
+  const toDo = ({demand}: Evaluated<UncheckedQuotaValues>) =>
+    formatMessage(catalog, demand === null ? "quota/not-counted" : "quota/no-default");
   return [...checked, ...uncheckedQuotas.map((quota) => ({...quota, status: "unchecked" as const, toDo: toDo(quota)}))];
 }

@@ -1,21 +1,21 @@
 import type {Catalog} from "../catalog/tables.js";
-import {isManaged} from "../cost/cloud.js";
-import {costWith} from "../cost/cost.js";
-import {whatIsBought} from "../cost/hardware.js";
+import {isCloudManagedRole} from "../cost/cloud.js";
+import {computeCost} from "../cost/cost.js";
+import {summarizePurchases} from "../cost/hardware.js";
 import {costNotices} from "../cost/notices.js";
 import {pricingFor} from "../cost/pricing.js";
 import type {BillLineValues, Notice} from "../model/bill.js";
 import type {Range} from "../model/estimates.js";
-import {once} from "../model/once.js";
+import {memoize} from "../model/once.js";
 import {rowById} from "../model/rows.js";
-import {notice} from "../model/say.js";
-import {addLazy, inNumbers, lazy, numberOf} from "../model/value.js";
+import {createNotice} from "../model/say.js";
+import {defineLazyProperties, evaluateAsNumbers, lazy, numberOf} from "../model/value.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario} from "../scenario/scenario.js";
-import type {Context, Part} from "../sizing/context.js";
+import type {FleetShare, SizingContext} from "../sizing/context.js";
 import type {Demand} from "../sizing/demand.js";
-import {figuresOf, largestPart} from "../sizing/figures.js";
-import {type Column, eachColumn, rungAt} from "../sizing/guide.js";
+import {largestPart, sizeFleet} from "../sizing/figures.js";
+import {eachColumn, rungAt, type SizeDimension} from "../sizing/guide.js";
 import {managersIn, quotasOf} from "../sizing/quotas.js";
 import {blockingNotices, noticesOf, warningsFirst} from "./notices.js";
 import type {Plan, PlanValues} from "./values.js";
@@ -28,18 +28,18 @@ export type {Plan, PlanValues};
  * @param scenario what is set; the rest is at its default. Fields are taken as checked.
  */
 export function plan(scenario: ScenarioInput, catalog: Catalog): Plan {
-  return inNumbers(() => planWith(scenario, catalog));
+  return evaluateAsNumbers(() => buildPlan(scenario, catalog));
 }
 
 /** Unless the guide decides, an automatic number of management clusters rises until no limit is over that more mend. */
-export function planWith(input: ScenarioInput, catalog: Catalog): PlanValues {
+export function buildPlan(input: ScenarioInput, catalog: Catalog): PlanValues {
   const scenario = completeScenario(input, catalog);
-  const made = figuresOf(scenario, catalog);
+  const made = sizeFleet(scenario, catalog);
   const {figures, sized, context} = made;
   const {management} = figures;
   const notices = lazy(() => noticesOf(plan, made));
   const taken = lazy(() => quotasOf({scenario, regions: management.regions, managers: managersIn(figures)}, catalog));
-  const plan: PlanValues = addLazy(figures, {
+  const plan: PlanValues = defineLazyProperties(figures, {
     ladder: () => ladderOf(largestPart(sized)?.part, context),
     quotas: () => taken().quotas,
     uncheckedQuotas: () => taken().unchecked,
@@ -55,7 +55,7 @@ export function planWith(input: ScenarioInput, catalog: Catalog): PlanValues {
 const blocking = new WeakMap<object, () => readonly Notice[]>();
 
 /** Why a plan cannot be built as specified, as its notices say. */
-export const obstaclesOf = (plan: Pick<Plan, "notices">): string[] =>
+export const infeasibilityReasons = (plan: Pick<Plan, "notices">): string[] =>
   (blocking.get(plan)?.() ?? plan.notices).flatMap(({obstacle}) => obstacle ?? []);
 
 /** A plan that was made without prices, with them, on the terms of a scenario that sizes the same. */
@@ -66,24 +66,24 @@ export function withCost(plan: PlanValues, scenario: Scenario, catalog: Catalog)
 
 function addCost(plan: PlanValues, notices: () => PlanValues["notices"], catalog: Catalog): PlanValues {
   const pricing = pricingFor(plan.scenario, catalog);
-  const said = () => withUnmeasured(notices(), plan, catalog);
-  if (pricing === undefined) return addLazy(plan, {notices: said});
-  const cost = lazy(() => costWith(plan, pricing));
-  return addLazy(plan, {
+  const said = () => addMeasurementLimitNotices(notices(), plan, catalog);
+  if (pricing === undefined) return defineLazyProperties(plan, {notices: said});
+  const cost = lazy(() => computeCost(plan, pricing));
+  return defineLazyProperties(plan, {
     cost,
-    bought: () => whatIsBought(plan, cost(), pricing),
+    bought: () => summarizePurchases(plan, cost(), pricing),
     notices: () => warningsFirst([...said(), ...costNotices(plan, cost(), pricing.book, catalog)])
   });
 }
 
 /** The tables as they would be had more machines been measured in one management cluster. */
-const measuredFurther = once((catalog: Catalog): Catalog => {
+const measuredFurther = memoize((catalog: Catalog): Catalog => {
   const largestRuns = catalog.largestRuns.map((row) => (row.id === "machine" ? {...row, objects: 1e9} : row));
   return {...catalog, largestRuns};
 });
 
 /** Management clusters that no limit asks for but the end of the measurements are named as that, with their price. */
-function withUnmeasured(notices: readonly Notice[], own: PlanValues, catalog: Catalog): Notice[] {
+function addMeasurementLimitNotices(notices: readonly Notice[], own: PlanValues, catalog: Catalog): Notice[] {
   return notices.flatMap((said) => {
     if (said.code !== "raised-by-limit") return said.code === "not-measured-further" ? [] : said; // said without prices
     const [clusters, other] = [numberOf(own.management.clusters), plan(own.scenario, measuredFurther(catalog))];
@@ -92,11 +92,11 @@ function withUnmeasured(notices: readonly Notice[], own: PlanValues, catalog: Ca
     const usd =
       own.cost && other.cost ? Math.max(0, Math.round(numberOf(own.cost.month.plan) - other.cost.month.plan)) : 0;
     const most = rowById(catalog.largestRuns, "machine", "demand/largest-runs.csv").objects;
-    return [said, notice(catalog, "not-measured-further", {clusters, more, most, usd})];
+    return [said, createNotice(catalog, "not-measured-further", {clusters, more, most, usd})];
   });
 }
 
-function ladderOf(largest: Part | undefined, {input, catalog}: Context): PlanValues["ladder"] {
+function ladderOf(largest: FleetShare | undefined, {input, catalog}: SizingContext): PlanValues["ladder"] {
   const fleet = rungAt(input("clusters"), input("machines"), catalog);
   return {
     fleet,
@@ -105,8 +105,8 @@ function ladderOf(largest: Part | undefined, {input, catalog}: Context): PlanVal
   };
 }
 
-export interface PlannedHardware extends Readonly<Record<Column, Range>> {
-  readonly paths: Readonly<Record<Column, string>>;
+export interface PlannedHardware extends Readonly<Record<SizeDimension, Range>> {
+  readonly paths: Readonly<Record<SizeDimension, string>>;
   readonly hosts?: Range;
 }
 
@@ -134,11 +134,11 @@ export function isRunByCloud(
   line: Pick<BillLineValues, "role">,
   {scenario, cost}: Pick<PlanValues, "scenario" | "cost">
 ): boolean {
-  return scenario.managedControlPlane && cost !== undefined && cost.priceBook !== "onprem" && isManaged(line);
+  return scenario.managedControlPlane && cost !== undefined && cost.priceBook !== "onprem" && isCloudManagedRole(line);
 }
 
 /** The demand of the plan's largest management cluster, the one that the ladder and the targets speak of. */
-export function largestManaged(plan: Pick<Plan, "demand" | "ladder">): Demand | undefined {
+export function largestClusterDemand(plan: Pick<Plan, "demand" | "ladder">): Demand | undefined {
   return allManaged(plan).find(({id}) => id === plan.ladder.largestManagementCluster);
 }
 
@@ -146,7 +146,7 @@ export function largestManaged(plan: Pick<Plan, "demand" | "ladder">): Demand | 
 export const allManaged = ({demand}: Pick<Plan, "demand">) => demand.managementClusters.concat(demand.canary ?? []);
 
 /** The plan with another management cluster in the place of the largest, which is the one that files are sized for. */
-export const sizedFor = (plan: Plan, id: string): Plan => ({
+export const withReferenceCluster = (plan: Plan, id: string): Plan => ({
   ...plan,
   ladder: {...plan.ladder, largestManagementCluster: id}
 });

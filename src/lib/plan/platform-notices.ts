@@ -3,18 +3,18 @@ import type {Catalog} from "../catalog/tables.js";
 import type {Notice} from "../model/bill.js";
 import type {Level} from "../model/estimates.js";
 import {ruleRow} from "../model/rows.js";
-import {notice} from "../model/say.js";
+import {createNotice} from "../model/say.js";
 import {estimateOf, numberOf} from "../model/value.js";
-import type {SizedPart} from "../sizing/cluster-sizes.js";
-import type {Context} from "../sizing/context.js";
-import {type Component, objectsOn, platformOf, requestRange} from "../sizing/platform.js";
+import type {SizedManagementCluster} from "../sizing/cluster-sizes.js";
+import type {SizingContext} from "../sizing/context.js";
+import {type Component, objectsOn, requestRange, resolvePlatform} from "../sizing/platform.js";
 import {restoresItself} from "../sizing/recovery.js";
 import {formatQuantity, formatShort} from "../text/format.js";
 
 /** Where the largest management cluster is beyond what is known of the platform, or of one of its components. */
-export function platformNotices(sized: readonly SizedPart[], context: Context): Notice[] {
+export function platformNotices(sized: readonly SizedManagementCluster[], context: SizingContext): Notice[] {
   const {catalog} = context;
-  const {row, components} = platformOf(context);
+  const {row, components} = resolvePlatform(context);
   const most = (key: "clusters" | "machines") => Math.max(...sized.map(({part}) => numberOf(part[key])));
   const [clusters, machines] = [most("clusters"), most("machines")];
   const last = <R extends {platform: string}>(rows: readonly R[]) => rows.findLast(({platform}) => platform === row.id);
@@ -25,7 +25,7 @@ export function platformNotices(sized: readonly SizedPart[], context: Context): 
   const found = [
     size &&
       (clusters > size.clustersTo || machines > size.machinesTo) &&
-      notice(
+      createNotice(
         catalog,
         "platform-extrapolated/sizes",
         {platform, knownClusters: size.clustersTo, knownMachines: size.machinesTo, clusters, machines},
@@ -35,8 +35,8 @@ export function platformNotices(sized: readonly SizedPart[], context: Context): 
     use && beyondUse({label: platform, source: use.source}, use.clusters, "clusters", clusters, catalog),
     isSilent &&
       clusters > ruleRow(catalog, "platform-growth-unknown").value &&
-      notice(catalog, "platform-growth-unknown", {platform, clusters}, {source}),
-    restoresItself(context) && notice(catalog, "restore-stalls", {platform}),
+      createNotice(catalog, "platform-growth-unknown", {platform, clusters}, {source}),
+    restoresItself(context) && createNotice(catalog, "restore-stalls", {platform}),
     ...components.map((one) => one.row.warnsFromGiB !== null && mayTakeMore(one, one.row.warnsFromGiB, sized, catalog)),
     ...components.map(({row}) => {
       const there = row.measuredUnit === "objects" ? Math.round(numberOf(objectsOn(row, clusters, context))) : clusters;
@@ -55,21 +55,22 @@ function nextSize({id, label: platform}: PlatformRow, clusters: number, machines
   const {clustersTo, machinesTo, vcpu, memoryGiB} = size;
   const larger = {nodes: next.nodes, nextVcpu: next.vcpu, nextGiB: next.memoryGiB};
   const numbers = {platform, clustersTo, machinesTo, vcpu, memoryGiB, ...larger};
-  return notice(catalog, "platform-next-size", numbers, {source: next.source});
+  return createNotice(catalog, "platform-next-size", numbers, {source: next.source});
 }
 
 /** The bill buys the likely memory: a part can take much more in the management cluster where it takes most. */
-function mayTakeMore(one: Component, fromGiB: number, sized: readonly SizedPart[], catalog: Catalog) {
+function mayTakeMore(one: Component, fromGiB: number, sized: readonly SizedManagementCluster[], catalog: Catalog) {
   const ranges = sized.map(({demand, context}) => estimateOf(requestRange(one, demand(), context).memoryGiB));
   const most = (level: Level) => Math.max(...ranges.map((range) => numberOf(range[level])));
   const fillings = {likely: formatShort(most("likely")), high: formatShort(most("high"))};
-  return most("high") - most("likely") > fromGiB && notice(catalog, `part-memory/${one.row.id}`, fillings);
+  return most("high") - most("likely") > fromGiB && createNotice(catalog, `part-memory/${one.row.id}`, fillings);
 }
 
 type Measured = Pick<ComponentRow, "label" | "source">;
 
 function beyondUse({label: name, source}: Measured, to: number, unit: string, there: number, catalog: Catalog) {
   return (
-    there > to && notice(catalog, "platform-extrapolated/use", {name, known: formatQuantity(to, unit), there}, {source})
+    there > to &&
+    createNotice(catalog, "platform-extrapolated/use", {name, known: formatQuantity(to, unit), there}, {source})
   );
 }

@@ -3,21 +3,21 @@ import type {Catalog} from "../catalog/tables.js";
 import {factsNamed, tierGroups} from "../catalog/vocabulary.js";
 import {toCents} from "../model/arithmetic.js";
 import {ruleRow} from "../model/rows.js";
-import {say} from "../model/say.js";
-import {inNumbers} from "../model/value.js";
+import {formatMessage} from "../model/say.js";
+import {evaluateAsNumbers} from "../model/value.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {traitsOf} from "../sizing/basis-traits.js";
-import {contextOf} from "../sizing/context.js";
+import {createSizingContext} from "../sizing/context.js";
 import {demandOf} from "../sizing/demand.js";
-import {ownNodes} from "../sizing/hardware.js";
-import {type DedicatedTier, dedicatedFields, shareOfWorker} from "../sizing/node-sizes.js";
-import type {Fillings} from "../text/fill.js";
+import {managementNodeCount} from "../sizing/hardware.js";
+import {type DedicatedTier, dedicatedFields, workerFillRatio} from "../sizing/node-sizes.js";
+import type {MessageParams} from "../text/fill.js";
 import {formatPercent, formatUsdDelta} from "../text/format.js";
-import {hardwareOf, isRunByCloud, largestManaged, type Plan, plan} from "./plan.js";
+import {hardwareOf, isRunByCloud, largestClusterDemand, type Plan, plan} from "./plan.js";
 import {type RollUp, rollUpByGroup} from "./roll-up.js";
 
 type Tier = (typeof tierGroups)[number]["id"];
-type Added = ReturnType<typeof addedBy>;
+type Added = ReturnType<typeof diffPlans>;
 
 /**
  * The bill tier by tier, as people look for them. One that is off has zeros and is in no total: `input` switches it on, and
@@ -34,8 +34,9 @@ export function tierRows(planned: Plan, catalog: Catalog) {
     const latencyMs = min(lines, ({latencyMs}) => latencyMs) ?? null;
     const isOn = lines.length > 0;
     if (!isOn && (id === "hosted-control-planes" || id === "control-plane" || id === "platform")) return [];
-    const {why, input} = choiceOf(id, isOn, planned, catalog);
-    const added = input && (metrics?.[id] ?? addedBy(planned, plan({...planned.scenario, ...input}, catalog), catalog));
+    const {why, input} = tierStatus(id, isOn, planned, catalog);
+    const added =
+      input && (metrics?.[id] ?? diffPlans(planned, plan({...planned.scenario, ...input}, catalog), catalog));
     return [{...row, id, isOn, why, iops, writeMBps, latencyMs, input, added}];
   });
 }
@@ -47,7 +48,7 @@ export function tierRows(planned: Plan, catalog: Catalog) {
 function metricsAdded(planned: Plan, catalog: Catalog): Partial<Record<Tier, Added>> | undefined {
   if (planned.scenario.centraliseMetrics) return undefined;
   const collected = plan({...planned.scenario, centraliseMetrics: true}, catalog);
-  const all = addedBy(planned, collected, catalog);
+  const all = diffPlans(planned, collected, catalog);
   const storage = rollUpByGroup(collected).at(-1) as RollUp;
   const month = storage.month && Math.max(0, Math.min(storage.month.plan, all.month ?? 0));
   const stored = {nodes: 0, vcpu: 0, memoryGiB: 0, objectTB: storage.objectTB.plan, month, price: ""};
@@ -69,7 +70,7 @@ export function managedOffer(planned: Plan, catalog: Catalog) {
   const name = cost && factsNamed(cost.priceBook)?.managedService;
   if (!name || scenario.managedControlPlane) return undefined;
   const input = {managedControlPlane: true} satisfies ScenarioInput;
-  const {month, price} = addedBy(planned, plan({...scenario, ...input}, catalog), catalog);
+  const {month, price} = diffPlans(planned, plan({...scenario, ...input}, catalog), catalog);
   return month === undefined ? undefined : {name, input, month, price};
 }
 
@@ -78,8 +79,8 @@ export function canaryOffer(planned: Plan, catalog: Catalog) {
   if (!planned.cost || planned.management.canary !== undefined || planned.scenario.upgradeFirst !== "auto")
     return undefined;
   const input = {upgradeFirst: "canary"} satisfies ScenarioInput;
-  const {price} = addedBy(planned, plan({...planned.scenario, ...input}, catalog), catalog);
-  return {input, text: say(catalog, "canary-offer", {price})};
+  const {price} = diffPlans(planned, plan({...planned.scenario, ...input}, catalog), catalog);
+  return {input, text: formatMessage(catalog, "canary-offer", {price})};
 }
 
 /** Which platform was assumed, and its share of the cost, in a sentence; undefined where somebody chose one. */
@@ -90,10 +91,10 @@ export function platformShare(planned: Plan, catalog: Catalog) {
   const share = 1 - (bare.cost?.month.plan ?? 0) / cost.month.plan;
   const parts = platform.parts.flatMap(({group, name}) => (group === "platform" ? name : []));
   const words = {name: platform.name, parts, share: share >= 0.01 && formatPercent(share)};
-  return say(catalog, "platform-assumed", words);
+  return formatMessage(catalog, "platform-assumed", words);
 }
 
-export function addedBy(before: Plan, after: Plan, catalog: Catalog) {
+export function diffPlans(before: Plan, after: Plan, catalog: Catalog) {
   const paid = (key: "upfront" | "eachMonth") =>
     Math.round((after.cost?.[key].plan ?? 0) - (before.cost?.[key].plan ?? 0));
   const signed = (usd: number) => usd !== 0 && formatUsdDelta(usd);
@@ -110,14 +111,14 @@ export function addedBy(before: Plan, after: Plan, catalog: Catalog) {
     objectTB: after.totals.objectTB.plan - before.totals.objectTB.plan,
     month: after.cost && before.cost && toCents(after.cost.month.plan - before.cost.month.plan),
     /** What is paid more or less, at the start and each month, in words. */
-    price: say(catalog, "added-price", words) || say(catalog, "added-nothing")
+    price: formatMessage(catalog, "added-price", words) || formatMessage(catalog, "added-nothing")
   };
 }
 
-function choiceOf(id: Tier, isOn: boolean, planned: Plan, catalog: Catalog) {
+function tierStatus(id: Tier, isOn: boolean, planned: Plan, catalog: Catalog) {
   const {scenario, management} = planned;
-  const why = (reason: string, input: ScenarioInput | null = null, fillings: Fillings = {}) => ({
-    why: say(catalog, `tier/${reason}`, fillings),
+  const why = (reason: string, input: ScenarioInput | null = null, fillings: MessageParams = {}) => ({
+    why: formatMessage(catalog, `tier/${reason}`, fillings),
     input
   });
   if (id === "etcd" || id === "observability" || id === "controllers") {
@@ -137,12 +138,12 @@ function choiceOf(id: Tier, isOn: boolean, planned: Plan, catalog: Catalog) {
 }
 
 /** What a tier takes of a usual worker, and from how many clusters on it gets nodes of its own. */
-function loadOf(tier: DedicatedTier, planned: Plan, catalog: Catalog): Fillings {
+function loadOf(tier: DedicatedTier, planned: Plan, catalog: Catalog): MessageParams {
   const share = shareAt(tier, planned, catalog);
   const now = share(1);
   const each = share(2) - now; // what it takes grows along a line
   const most = ruleRow(catalog, "own-nodes-from").value / 100;
-  const clusters = largestManaged(planned)?.clusters ?? 0;
+  const clusters = largestClusterDemand(planned)?.clusters ?? 0;
   const from = clusters * (1 + (most - now) / each);
   const hasWorkers = planned.bill.some(({role}) => role === "platform");
   const isWithEtcd = tier === "etcd" || !hasWorkers;
@@ -155,11 +156,16 @@ function loadOf(tier: DedicatedTier, planned: Plan, catalog: Catalog): Fillings 
 
 /** What a tier fills of a usual worker with so many times the clusters in the largest management cluster. */
 function shareAt(tier: DedicatedTier, planned: Plan, catalog: Catalog) {
-  const {id, region, clusters, machines} = largestManaged(planned) ?? {id: "", region: "", clusters: 1, machines: 1};
+  const {id, region, clusters, machines} = largestClusterDemand(planned) ?? {
+    id: "",
+    region: "",
+    clusters: 1,
+    machines: 1
+  };
   return (times: number): number =>
-    inNumbers(() => {
-      const context = contextOf(planned.scenario, catalog);
+    evaluateAsNumbers(() => {
+      const context = createSizingContext(planned.scenario, catalog);
       const part = {id, region, clusters: times * clusters, machines: times * machines};
-      return shareOfWorker(tier, demandOf(part as never, ownNodes(context), context), context);
+      return workerFillRatio(tier, demandOf(part as never, managementNodeCount(context), context), context);
     });
 }

@@ -1,7 +1,7 @@
 import type {CostValues} from "../cost/cost.js";
 import type {BoughtValues} from "../cost/hardware.js";
 import type {Notice} from "../model/bill.js";
-import type {Numbers} from "../model/value.js";
+import type {Evaluated} from "../model/value.js";
 import type {FiguresValues} from "../sizing/figures.js";
 import type {LadderRung} from "../sizing/guide.js";
 import type {QuotaValues, UncheckedQuotaValues} from "../sizing/quotas.js";
@@ -24,4 +24,4 @@ export interface PlanValues extends FiguresValues {
   readonly notices: readonly Notice[];
 }
 
-export type Plan = Numbers<PlanValues>;
+export type Plan = Evaluated<PlanValues>;

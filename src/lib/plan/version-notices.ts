@@ -1,6 +1,6 @@
 import type {Catalog} from "../catalog/tables.js";
 import type {Notice} from "../model/bill.js";
-import {notice} from "../model/say.js";
+import {createNotice} from "../model/say.js";
 import {capiFor} from "../scenario/scenario.js";
 import {componentOf, type Versions, versionOf} from "../sizing/controllers.js";
 import {monthText} from "../text/dates.js";
@@ -30,8 +30,8 @@ export function versionNotices(scenario: Versions, catalog: Catalog): Notice[] {
   const chosen = capi === capiFor(scenario.provider, scenario.providerVersion) ? "by-plan" : "chosen";
   const fillings = {provider, builtWith, capi, contract};
   return [
-    ...(builtWith === capi ? [] : [notice(catalog, `untested-versions/${chosen}`, fillings, {source})]),
-    ...(needs ? [notice(catalog, "provider-needs", {provider, needs}, {source})] : []),
-    ...(ends ? [notice(catalog, "contract-ends", {provider, contract, ...end}, {source: ends.source})] : [])
+    ...(builtWith === capi ? [] : [createNotice(catalog, `untested-versions/${chosen}`, fillings, {source})]),
+    ...(needs ? [createNotice(catalog, "provider-needs", {provider, needs}, {source})] : []),
+    ...(ends ? [createNotice(catalog, "contract-ends", {provider, contract, ...end}, {source: ends.source})] : [])
   ];
 }

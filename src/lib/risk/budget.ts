@@ -1,7 +1,7 @@
 import {max, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {withFixedPacking} from "../cost/hosts.js";
-import {type GrowthAhead, growthOf} from "../growth/growth.js";
+import {forecastGrowth, type GrowthForecast} from "../growth/growth.js";
 import type {GrowthMonth} from "../growth/inventory.js";
 import {plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
@@ -19,7 +19,7 @@ import {roundDrawn, summaryOf} from "./summary.js";
  * model and packing gaps.
  */
 export function budgetOf(
-  {growth, months, money, catalog}: GrowthAhead,
+  {growth, months, money, catalog}: GrowthForecast,
   uncertainty: Uncertainty = certainAsData
 ): number | undefined {
   if (!money) return undefined;
@@ -48,7 +48,7 @@ export function budgetOf(
 }
 
 /** The same with what a link says of how sure figures are; marks that the plan cannot have are left out. */
-export function budgetFor(ahead: GrowthAhead, query: string): number | undefined {
+export function budgetFor(ahead: GrowthForecast, query: string): number | undefined {
   const {uncertainty} = parseUncertainty(query);
   const {marks} = validSpreads(
     uncertainty.marks,
@@ -58,6 +58,6 @@ export function budgetFor(ahead: GrowthAhead, query: string): number | undefined
 }
 
 export function budgeted(input: ScenarioInput, catalog: Catalog, today: string, query = "", known?: number) {
-  const ahead = growthOf(input, catalog, today);
+  const ahead = forecastGrowth(input, catalog, today);
   return Object.assign(ahead, {budget: known ?? budgetFor(ahead, query)});
 }

@@ -1,14 +1,14 @@
 import {type Series, workOutAll} from "../model/arithmetic.js";
-import type {Rule} from "../model/formula.js";
-import {once} from "../model/once.js";
+import type {Formula} from "../model/formula.js";
+import {memoize} from "../model/once.js";
 import {largest, product, smallest} from "../model/sums.js";
-import {type Column, plainly, type SourcedRow, type Way} from "../model/value.js";
+import {type Evaluator, numberEvaluator, type SampleColumn, type SourcedRow} from "../model/value.js";
 import {fields, type Scenario} from "../scenario/fields.js";
 import {interpolated, unrounded} from "../sizing/guide.js";
 import type {Parameter, UncertainField} from "./parameters.js";
 
 /** A number of the model in many draws: the same in all of them, or a column with a value for each. */
-export type Drawn = number | Column;
+export type Drawn = number | SampleColumn;
 
 /** Choices with more terms than these are worth remembering by their terms: they fit instances or pack hosts. */
 const CHEAP_TERMS = 6;
@@ -20,18 +20,18 @@ const CHEAP_TERMS = 6;
  * @param leaves the inputs and cells of the model: drawn ones as columns, the others as they are
  * @param draws the number of draws in the run
  */
-export function startRun(leaves: (apply: Apply) => ModelInputs, draws: number, nextColumn: () => Column) {
+export function startRun(leaves: (apply: Apply) => ModelInputs, draws: number, nextColumn: () => SampleColumn) {
   let alive: Int32Array = Int32Array.from({length: draws}, (_, index) => index);
   const aside: Int32Array[] = [];
 
-  const first = ({values}: Column) => values[alive[0] ?? 0] ?? 0;
-  const compute = (rule: Rule, terms: readonly Drawn[]): Drawn => {
+  const first = ({values}: SampleColumn) => values[alive[0] ?? 0] ?? 0;
+  const compute = (rule: Formula, terms: readonly Drawn[]): Drawn => {
     const column = nextColumn();
     fill(column.values, rule, terms, alive);
     return sameEverywhere(column.values, alive) ? first(column) : column;
   };
 
-  const known = once(compute, (rule, terms) => [rule, terms.map(nameOf).join()], Infinity);
+  const known = memoize(compute, (rule, terms) => [rule, terms.map(nameOf).join()], Infinity);
   const apply: Apply = (rule, terms) => (terms.every(isNumber) ? rule.apply(...terms) : known(rule, terms));
 
   /** Goes on with the draws that choose as most do, and puts the others aside. */
@@ -51,7 +51,7 @@ export function startRun(leaves: (apply: Apply) => ModelInputs, draws: number, n
     return choice;
   };
 
-  const way: Way<Drawn> = {
+  const way: Evaluator<Drawn> = {
     ...leaves(apply),
     apply,
     choose: (pick, terms) => (terms.every(isNumber) ? pick(...terms) : most(choiceAt(pick, terms, alive))),
@@ -85,7 +85,7 @@ function seriesOf(term: Drawn): Series {
   return isNumber(term) ? {values: Float64Array.of(term), step: 0} : {values: term.values, step: 1};
 }
 
-function fill(out: Float64Array, {apply, calculation}: Rule, terms: readonly Drawn[], alive: Int32Array): void {
+function fill(out: Float64Array, {apply, calculation}: Formula, terms: readonly Drawn[], alive: Int32Array): void {
   const numbers = numbersAt(terms);
   if (calculation) workOutAll(out, calculation(terms.length), terms.map(seriesOf), alive);
   else for (const draw of alive) out[draw] = apply(...numbers(draw));
@@ -111,7 +111,7 @@ function choiceAt<T>(
   if (terms.length <= CHEAP_TERMS) return choice;
   const columns = [...new Set(terms.flatMap((term) => (isNumber(term) ? [] : term.values)))];
   const valuesAt = (draw: number) => columns.map((values) => values[draw]);
-  return columns.every((values) => repeats(values, alive)) ? once(choice, valuesAt, Infinity) : choice;
+  return columns.every((values) => repeats(values, alive)) ? memoize(choice, valuesAt, Infinity) : choice;
 }
 
 /** So many draws show whether the values of a column repeat. */
@@ -122,9 +122,9 @@ function repeats(values: Float64Array, alive: Int32Array): boolean {
   return new Set(Array.from(tried, (draw) => values[draw])).size < tried.length;
 }
 
-type Apply = (rule: Rule, terms: readonly Drawn[]) => Drawn;
+type Apply = (rule: Formula, terms: readonly Drawn[]) => Drawn;
 
-type ModelInputs = Pick<Way<Drawn>, "fromScenario" | "fromTable">;
+type ModelInputs = Pick<Evaluator<Drawn>, "fromScenario" | "fromTable">;
 
 const levels: readonly string[] = ["low", "likely", "high"];
 const rangeColumn = /^(nodes|vcpu|memoryGiB|storageGB|objectTB|overhead)(Low|High)$/;
@@ -154,7 +154,7 @@ export function modelInputsFrom(
   const inRange = (parameter: number, file: string, row: SourcedRow, column: string): Drawn | undefined => {
     const [, stem] = rangeColumn.exec(column) ?? [];
     if (stem === undefined) return undefined;
-    const end = (name: "Low" | "High") => plainly.fromTable(file, row, `${stem}${name}` as never);
+    const end = (name: "Low" | "High") => numberEvaluator.fromTable(file, row, `${stem}${name}` as never);
     const between = stem === "overhead" ? unrounded : interpolated;
     return apply(between, [value(parameter), end("Low"), end("High")]);
   };
@@ -165,7 +165,7 @@ export function modelInputsFrom(
       return drawn.has(field) ? given(field as UncertainField) : plain;
     },
     fromTable: (file, row, column) => {
-      const plain = plainly.fromTable(file, row, column);
+      const plain = numberEvaluator.fromTable(file, row, column);
       const place = rows.get(row);
       if (place?.way === "value" && levels.includes(column)) return value(place.parameter);
       if (place?.way === "share") return inRange(place.parameter, file, row, column) ?? plain;

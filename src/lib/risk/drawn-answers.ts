@@ -1,8 +1,8 @@
 /** Answers that take thousands of drawn plans; a page that asks for none does not load them. */
 
 import type {Catalog} from "../catalog/tables.js";
-import {growthFrom} from "../growth/fleet.js";
-import {once} from "../model/once.js";
+import {resolveGrowthSettings} from "../growth/fleet.js";
+import {memoize} from "../model/once.js";
 import {plan} from "../plan/plan.js";
 import type {GrowthRisk} from "./growth-risk.js";
 import {growthRisk} from "./growth-risk.js";
@@ -22,7 +22,7 @@ export function draw({input, uncertainty}: RiskSetting, catalog: Catalog) {
   const planned = plan(input, catalog);
   const {marks, problems} = validSpreads(asked.marks, parametersOf(planned, catalog, {}));
   const run = riskOf(input, catalog, {marks, seed: asked.seed, draws: asked.draws});
-  return {catalog, run, ends: once(() => endsOf(input, catalog, run.risk.parameters)), marks, problems};
+  return {catalog, run, ends: memoize(() => endsOf(input, catalog, run.risk.parameters)), marks, problems};
 }
 
 export function answerFrom(
@@ -40,7 +40,7 @@ export function answerFrom(
 const GROWTH_DRAWS = 500;
 
 function growthAnswer({today}: GrowthQuestion, {catalog, run, marks}: Drawn): GrowthRisk {
-  const from = growthFrom(run.risk.plan.scenario, today);
+  const from = resolveGrowthSettings(run.risk.plan.scenario, today);
   const {draws, seed} = run.risk;
   return growthRisk(from, catalog, {marks, seed, draws: Math.min(draws, GROWTH_DRAWS)});
 }

@@ -6,12 +6,12 @@ import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses, tierIds} from "../catalog/vocabulary.js";
 import {monthlyCost} from "../cost/cost.js";
 import {pricingFor} from "../cost/pricing.js";
-import type {Rule} from "../model/formula.js";
-import {once} from "../model/once.js";
-import {type Column, type Holding, inWay, plainly, type Way} from "../model/value.js";
+import type {Formula} from "../model/formula.js";
+import {memoize} from "../model/once.js";
+import {type Evaluator, type Holding, numberEvaluator, type SampleColumn, withEvaluator} from "../model/value.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario, defaultMachines} from "../scenario/scenario.js";
-import {figuresOf} from "../sizing/figures.js";
+import {sizeFleet} from "../sizing/figures.js";
 import {checksum} from "../text/parse.js";
 import {type Drawn, modelInputsFrom, startRun} from "./columns.js";
 import {boundsOf, type Parameter} from "./parameters.js";
@@ -64,7 +64,11 @@ function planDraws(input: ScenarioInput, catalog: Catalog, draws: Draws, record:
   const scenario = completeScenario(input, catalog);
   const density = input.machines === undefined && !input.classes?.length ? defaultMachines(1, catalog) : undefined;
   // those of a finished run are used again, since a run makes hundreds
-  const columnAt = once((id: number): Column => ({id, values: new Float64Array(draws.count)}), undefined, Infinity);
+  const columnAt = memoize(
+    (id: number): SampleColumn => ({id, values: new Float64Array(draws.count)}),
+    undefined,
+    Infinity
+  );
   const used = new Set<number>();
   const seen = (parameter: number) => {
     used.add(parameter);
@@ -74,20 +78,20 @@ function planDraws(input: ScenarioInput, catalog: Catalog, draws: Draws, record:
   const planOne = (draw: number) => {
     const value = (parameter: number) => seen(parameter)[draw] as number;
     const leaves = modelInputsFrom(scenario, density, draws.parameters, value, applyInNumbers);
-    const run = inWay({...inOneDraw, ...leaves}, () => figureRun(scenario, catalog));
+    const run = withEvaluator({...inOneDraw, ...leaves}, () => figureRun(scenario, catalog));
     record(run, Int32Array.of(draw), Int32Array.of(0));
   };
 
   const planTogether = (group: Int32Array): Int32Array[] => {
     let columns = 0;
     const next = () => columnAt(columns++);
-    const value = once((parameter: number) => gathered(seen(parameter), group, next()));
+    const value = memoize((parameter: number) => gathered(seen(parameter), group, next()));
     const run = startRun(
       (apply) => modelInputsFrom(scenario, density, draws.parameters, value, apply),
       group.length,
       next
     );
-    const planned = inWay(run.way, () => figureRun(scenario, catalog));
+    const planned = withEvaluator(run.way, () => figureRun(scenario, catalog));
     record(planned, group, run.alive());
     return run.aside().map((places) => places.map((place) => group[place] as number));
   };
@@ -101,11 +105,11 @@ function planDraws(input: ScenarioInput, catalog: Catalog, draws: Draws, record:
 }
 
 /** Plain numbers are drawn ones that are the same everywhere. */
-const inOneDraw = plainly as unknown as Way<Drawn>;
-const applyInNumbers = (rule: Rule, terms: readonly Drawn[]) => rule.apply(...(terms as readonly number[]));
+const inOneDraw = numberEvaluator as unknown as Evaluator<Drawn>;
+const applyInNumbers = (rule: Formula, terms: readonly Drawn[]) => rule.apply(...(terms as readonly number[]));
 
 /** The values of some draws, next to each other; a number where they are all the same. */
-function gathered(values: Float64Array, group: Int32Array, into: Column): Drawn {
+function gathered(values: Float64Array, group: Int32Array, into: SampleColumn): Drawn {
   for (let place = 0; place < group.length; place++) into.values[place] = values[group[place] as number] as number;
   const [first = Number.NaN] = into.values;
   return into.values.subarray(0, group.length).every((value) => value === first) ? first : into;
@@ -162,7 +166,7 @@ export type FigureRun = ReturnType<typeof figureRun>;
 
 /** Figures and cost of a plan without what is said about them, for runs over many plans. */
 export function figureRun(scenario: Scenario, catalog: Catalog) {
-  const {figures} = figuresOf(scenario, catalog);
+  const {figures} = sizeFleet(scenario, catalog);
   const {tier, management, totals, limits, needed} = figures; // read here, where draws may choose otherwise
   const pricing = pricingFor(scenario, catalog);
   const cost = pricing && monthlyCost(figures, pricing);
@@ -188,7 +192,7 @@ export function sampleOf(parameters: readonly Parameter[], count: number, seed: 
 }
 
 /** What a slider moves changes few of the draws: they are kept from one sample to the next. */
-const drawingOf = once(
+const drawingOf = memoize(
   (parameter: Parameter, seed: number, count: number) => drawn(parameter, strataOf(parameter.id, seed, count)),
   ({id, spread}, seed, count) => [[count, seed, id, spread.kind, ...pointsOf(spread)].join("/")],
   200

@@ -1,6 +1,6 @@
 import {range, sort} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {type Growth, growthAt, scenarioAt} from "../growth/fleet.js";
+import {fleetAtMonth, type Growth, scenarioAt} from "../growth/fleet.js";
 import type {Band, GrowthBands} from "../growth/limits.js";
 import {plan} from "../plan/plan.js";
 import {fieldsOfMode} from "../scenario/growth-fields.js";
@@ -29,7 +29,7 @@ export function drawnPlansAt(
 ): DrawnPlans[] {
   const fleets = fleetSample(growth, catalog, {marks, draws, seed});
   return months.map((month) => {
-    const scenario = scenarioAt(growth.scenario, growthAt(month, growth));
+    const scenario = scenarioAt(growth.scenario, fleetAtMonth(month, growth));
     const own = parametersOf(plan(scenario, catalog), catalog, marks);
     const others = uncertainOnes(own.filter((parameter) => !isFleetSize(parameter)));
     const sample = sampleOf(others, draws, seed);
@@ -100,7 +100,7 @@ function fleetSample(growth: Growth, catalog: Catalog, {marks, draws, seed}: Unc
         scenario: {...growth.scenario, clusters: clustersNow, machines: machinesNow},
         settings: {...growth.settings, ...Object.fromEntries(rates)}
       };
-      const fleet = growthAt(month, drawn);
+      const fleet = fleetAtMonth(month, drawn);
       clusters[draw] = fleet.clusters;
       machines[draw] = fleet.machines;
     }

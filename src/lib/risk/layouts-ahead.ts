@@ -5,11 +5,11 @@ import {failureRow} from "../failure/failure.js";
 import {type FailureScope, lossesOf} from "../failure/losses.js";
 import {type FailureRow, worstLoss} from "../failure/messages.js";
 import {dateText} from "../growth/dates.js";
-import {type GrowthAhead, growthOf} from "../growth/growth.js";
+import {forecastGrowth, type GrowthForecast} from "../growth/growth.js";
 import {layoutWords} from "../layout/compare.js";
-import {faultOf, type LayoutOption, layoutsOf} from "../layout/layouts.js";
-import {say} from "../model/say.js";
-import {inNumbers} from "../model/value.js";
+import {type LayoutOption, layoutsOf, rejectionReason} from "../layout/layouts.js";
+import {formatMessage} from "../model/say.js";
+import {evaluateAsNumbers} from "../model/value.js";
 import {isOnExistingHosts} from "../plan/headline.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
@@ -21,14 +21,14 @@ export type LayoutColumn = ReturnType<typeof columnOf>;
 
 /** The layouts that work for a fleet until the day that it is planned for, and the present one, which is the first. */
 export function layoutsAhead(input: ScenarioInput, catalog: Catalog, today: string) {
-  const grown = (scenario: ScenarioInput) => growthOf(scenario, catalog, today);
+  const grown = (scenario: ScenarioInput) => forecastGrowth(scenario, catalog, today);
   const own = grown(input); // as it is set: where the layout is left to the fleet, it may change on the way
   const {clusters, date} = lastOf(own).fleet;
   const all = layoutsOf(input, catalog).flatMap((option) => {
     const {clusters, environments} = option.plan.management;
     const isOneAgain = clusters === (environments?.length ?? 1) && !["single", "sharded"].includes(option.id);
     if (isOneAgain && !option.isCurrent) return [];
-    const ahead = option.isCurrent ? own : faultOf(option.plan) ? undefined : grown(option.input);
+    const ahead = option.isCurrent ? own : rejectionReason(option.plan) ? undefined : grown(option.input);
     return columnOf(option, ahead, catalog);
   });
   const works = all.filter(({fault}) => !fault);
@@ -44,7 +44,8 @@ export function layoutsAhead(input: ScenarioInput, catalog: Catalog, today: stri
   };
   const faults = Array.from(
     group(all, ({fault}) => fault),
-    ([fault, alike]) => fault && say(catalog, "layouts/fault", {names: alike.map(({name}) => `“${name}”`), fault})
+    ([fault, alike]) =>
+      fault && formatMessage(catalog, "layouts/fault", {names: alike.map(({name}) => `“${name}”`), fault})
   );
   return {
     columns,
@@ -53,11 +54,11 @@ export function layoutsAhead(input: ScenarioInput, catalog: Catalog, today: stri
     clusters: own.growth.scenario.clusters,
     months,
     date: fillings.date,
-    caption: say(catalog, `layouts/${works.length ? "work" : "none"}`, fillings),
+    caption: formatMessage(catalog, `layouts/${works.length ? "work" : "none"}`, fillings),
     faults: faults.filter(Boolean).join(" "),
     sentence: works.length
       ? comparedSentence(columns, months, displayCurrency(input), catalog)
-      : say(catalog, "layouts/none", fillings)
+      : formatMessage(catalog, "layouts/none", fillings)
   };
 }
 
@@ -69,7 +70,7 @@ function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string
   } as const;
   const other = {...input, ...changes};
   const planned = plan(other, catalog);
-  const losses = inNumbers(() => lossesOf(planned, catalog));
+  const losses = evaluateAsNumbers(() => lossesOf(planned, catalog));
   const option = {
     id: planned.management.layout,
     isCurrent: false,
@@ -80,21 +81,21 @@ function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string
   };
   const tier = catalog.tiers.find(({id}) => id === planned.tier.id)?.label;
   const name = changes.basis === "guide" ? `NKP scaling guide design (${tier})` : "Calculated design";
-  return {...columnOf(option, growthOf(other, catalog, today), catalog), name, changes};
+  return {...columnOf(option, forecastGrowth(other, catalog, today), catalog), name, changes};
 }
 
-const lastOf = ({months}: GrowthAhead) => months.reduce((_, month) => month);
+const lastOf = ({months}: GrowthForecast) => months.reduce((_, month) => month);
 
 /** @param ahead none for what does not work from the start */
 function columnOf(
   option: Pick<LayoutOption, "id" | "isCurrent" | "hypothetical" | "input" | "plan" | "losses">,
-  ahead: GrowthAhead | undefined,
+  ahead: GrowthForecast | undefined,
   catalog: Catalog
 ) {
   const {id, isCurrent, hypothetical, input, plan, losses} = option;
   const then = ahead && lastOf(ahead);
   const more = then && then.plan.management.clusters > plan.management.clusters && then.plan.management.clusters;
-  const lost = (scope: FailureScope) => inNumbers(() => failureRow(worstLoss(losses, scope), plan, catalog));
+  const lost = (scope: FailureScope) => evaluateAsNumbers(() => failureRow(worstLoss(losses, scope), plan, catalog));
   const clusterFailure = lost("management-cluster");
   const regionFailure = lost("region");
   const {name, what} = layoutWords(plan, catalog);
@@ -102,10 +103,10 @@ function columnOf(
   const changes: ScenarioInput = {layout, managementClusters, ...(regions && {regions})};
   return {
     ...{id, isCurrent, hypothetical, name},
-    what: say(catalog, "layouts/what", {what, hypothetical, more, date: then && dateText(then.fleet.date)}),
+    what: formatMessage(catalog, "layouts/what", {what, hypothetical, more, date: then && dateText(then.fleet.date)}),
     regions: plan.management.regions.map(({managementClusters}) => managementClusters),
     changes,
-    fault: faultOf(plan) || (then ? faultOf(then.plan) : ""),
+    fault: rejectionReason(plan) || (then ? rejectionReason(then.plan) : ""),
     buy: ahead ? buyWords(ahead, plan, catalog) : "",
     usd: ahead?.money?.tco,
     monthlyUsd: plan.cost?.eachMonth.plan,
@@ -128,7 +129,7 @@ function summarizeFailure({down, unmanaged, recoveryMinutes}: FailureRow): Failu
 }
 
 /** Servers or hosts where they are bought, room where hosts are there, and else machines: at the start, and in all by the day. */
-function buyWords(ahead: GrowthAhead, plan: Plan, catalog: Catalog): string {
+function buyWords(ahead: GrowthForecast, plan: Plan, catalog: Catalog): string {
   const servers = (until: number) =>
     sum(ahead.purchases, ({month, hosts}) => (month <= until ? sum(hosts, ({added}) => added) : 0));
   const {fleet, plan: last} = lastOf(ahead);
@@ -138,7 +139,7 @@ function buyWords(ahead: GrowthAhead, plan: Plan, catalog: Catalog): string {
   const of = ({bought, totals}: Plan) =>
     (kind === "room" ? bought?.totals.vcpu : bought?.totals.instances) ?? totals.nodes;
   const [now, then] = isBuying ? [ahead.money?.servers ?? 0, servers(fleet.month)] : [of(plan).plan, of(last).plan];
-  return say(catalog, `layouts-buy/${kind}`, {now, later: then > now && then, date: dateText(fleet.date)});
+  return formatMessage(catalog, `layouts-buy/${kind}`, {now, later: then > now && then, date: dateText(fleet.date)});
 }
 
 /** What would cost less than the present layout, or else lose less with a region. */
@@ -154,9 +155,9 @@ function comparedSentence(
   const safer = real.filter(({regionShare}) => regionShare < own.regionShare);
   const other = least(cheaper.length ? cheaper : safer, ({usd}) => usd);
   const fillings = {label: tcoLabel(months), tco: formatMoney(own.usd ?? 0, currency)};
-  const first = say(catalog, `layouts/${cheaper.length ? "own" : "cheapest"}`, fillings);
+  const first = formatMessage(catalog, `layouts/${cheaper.length ? "own" : "cheapest"}`, fillings);
   if (!other) return first;
   const share = other.regionShare !== own.regionShare && formatPercent(other.regionShare);
   const instead = {name: other.name, tco: formatMoney(other.usd ?? 0, currency), share};
-  return `${first} ${say(catalog, "layouts/other", {...instead, own: formatPercent(own.regionShare)})}`;
+  return `${first} ${formatMessage(catalog, "layouts/other", {...instead, own: formatPercent(own.regionShare)})}`;
 }

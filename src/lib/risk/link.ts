@@ -1,7 +1,7 @@
 import {type ReadNumber, readNumber} from "../text/numbers.js";
 import {parseSpread} from "./marks.js";
 import {certainAsData} from "./parameters.js";
-import type {Spread} from "./spread.js";
+import type {Distribution} from "./spread.js";
 
 const bounds = {draws: {min: 100, max: 100_000}, seed: {min: 0, max: 999_999}};
 
@@ -9,7 +9,7 @@ type RiskField = keyof typeof bounds;
 
 /** Reads the parameters of uncertainty in a query; never throws. The scenario's are left to its own parser. */
 export function parseUncertainty(query: string) {
-  const marks: Record<string, Spread> = {};
+  const marks: Record<string, Distribution> = {};
   const numbers = {draws: certainAsData.draws, seed: certainAsData.seed};
   const problems: string[] = [];
   for (const [name, text] of new URLSearchParams(query)) {

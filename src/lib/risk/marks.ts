@@ -11,10 +11,10 @@ import {
   type UserSpreads,
   uncertainFields
 } from "./parameters.js";
-import {pointsOf, type Spread, spreadProblem} from "./spread.js";
+import {type Distribution, pointsOf, spreadProblem} from "./spread.js";
 
 /** A spread that was read, or what is wrong with it, in words that follow its name. */
-type ReadSpread = {readonly spread: Spread} | {readonly problem: string};
+type ReadSpread = {readonly spread: Distribution} | {readonly problem: string};
 
 /** Reads "250~300~400" (low, likely, high), "P250~300~400" (P10, P50, P90) or "300" (for sure) of a parameter. */
 export function parseSpread(text: string, id = ""): ReadSpread {
@@ -30,7 +30,7 @@ export function parseSpread(text: string, id = ""): ReadSpread {
     numbers.push(read.value);
   }
   const [low = Number.NaN, likely = low, high = low] = numbers;
-  const spread: Spread = isQuantiles
+  const spread: Distribution = isQuantiles
     ? {kind: "quantiles", p10: low, p50: likely, p90: high}
     : {kind: "pert", low, likely, high};
   const problem = spreadProblem(spread);
@@ -47,7 +47,11 @@ function readFigure(text: string, id: string, options: NumberOptions): ReadNumbe
 }
 
 /** What is wrong with a mark beside its form: an unknown parameter, or a value its field does not take. */
-export function spreadProblemIn(id: string, spread: Spread, parameters: readonly Parameter[]): string | undefined {
+export function spreadProblemIn(
+  id: string,
+  spread: Distribution,
+  parameters: readonly Parameter[]
+): string | undefined {
   const parameter = parameters.find((other) => other.id === id) ?? markAlone(id);
   if (!parameter)
     return `is not a parameter of this plan; use an ID such as input/clusters, starting with one of ${parameterKinds.join(", ")}`;

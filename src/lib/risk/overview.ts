@@ -3,13 +3,13 @@
 import type {AddedPurchase} from "../bom/bom.js";
 import {failureOf} from "../failure/failure.js";
 import {survivedSentence} from "../failure/messages.js";
-import type {GrowthAhead} from "../growth/growth.js";
+import type {GrowthForecast} from "../growth/growth.js";
 import {answerOf} from "../growth/headline.js";
 import type {GrowthMonth} from "../growth/inventory.js";
 import {findAddedPurchase, type Money} from "../growth/money.js";
-import {type Action, actionsOf} from "../growth/outlook.js";
+import {type Action, scheduleActions} from "../growth/outlook.js";
 import {describeReserveNow, findReservedPlan, type ReserveNow} from "../growth/reserve.js";
-import {type Room, type RoomRow, roomAhead} from "../growth/room.js";
+import {forecastHeadroom, type Room, type RoomRow} from "../growth/room.js";
 import {quotaWords} from "../operations/own-nodes.js";
 import {canaryOffer, managedOffer, platformShare, tierRows} from "../plan/tiers.js";
 import type {Scenario} from "../scenario/fields.js";
@@ -26,10 +26,10 @@ export interface Forecast extends Pick<Room, "enough" | "months" | "shortages"> 
   readonly verdict: string;
 }
 
-export function summarizeForecast(ahead: GrowthAhead): Forecast {
+export function summarizeForecast(ahead: GrowthForecast): Forecast {
   const {money, catalog} = ahead;
   const {plan} = ahead.months[0] as GrowthMonth;
-  const {enough, months, shortages} = roomAhead(ahead);
+  const {enough, months, shortages} = forecastHeadroom(ahead);
   const reserved = findReservedPlan(ahead);
   return {
     enough,
@@ -39,7 +39,7 @@ export function summarizeForecast(ahead: GrowthAhead): Forecast {
     addedPurchase: findAddedPurchase(plan, money),
     reserve: describeReserveNow(ahead),
     reservedFor: reserved && {scenario: reserved.scenario, server: reserved.cost?.hosts[0]?.server},
-    actions: actionsOf(ahead, catalog),
+    actions: scheduleActions(ahead, catalog),
     verdict: [quotaWords(plan, catalog), answerOf(ahead).heading].filter(Boolean).join(" ")
   };
 }
@@ -56,12 +56,12 @@ export interface OverviewDetails {
   readonly resilience: string;
 }
 
-export function computeOverviewDetails(ahead: GrowthAhead): OverviewDetails {
+export function computeOverviewDetails(ahead: GrowthForecast): OverviewDetails {
   const {catalog} = ahead;
   const {plan} = ahead.months[0] as GrowthMonth;
   const prices = tierRows(plan, catalog).flatMap(({id, added}) => (added ? [[id, added.price]] : []));
   return {
-    utilization: roomAhead(ahead).rows,
+    utilization: forecastHeadroom(ahead).rows,
     tierPrices: Object.fromEntries(prices),
     managed: managedOffer(plan, catalog),
     canary: canaryOffer(plan, catalog),

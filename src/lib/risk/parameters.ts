@@ -4,12 +4,12 @@ import type {BillRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {Estimate} from "../model/estimates.js";
 import {rowById} from "../model/rows.js";
-import {inNumbers, type SourcedRow} from "../model/value.js";
+import {evaluateAsNumbers, type SourcedRow} from "../model/value.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
-import {contextOf} from "../sizing/context.js";
+import {createSizingContext} from "../sizing/context.js";
 import type {Figures} from "../sizing/figures.js";
 import {editionRow, positionIn, tableFor, tierNamed} from "../sizing/guide.js";
-import {isFixed, type Spread} from "./spread.js";
+import {type Distribution, isFixed} from "./spread.js";
 
 export const parameterKinds = ["constant", "guide", "price", "input", "growth"] as const;
 type ParameterKind = (typeof parameterKinds)[number];
@@ -30,7 +30,7 @@ export interface Parameter {
   readonly kind: ParameterKind;
   readonly label: string;
   readonly unit: string;
-  readonly spread: Spread;
+  readonly spread: Distribution;
   /** Where the spread is from: a source of data/, or "scenario" where the user gave it. */
   readonly source: string;
   readonly section: string;
@@ -39,7 +39,7 @@ export interface Parameter {
   readonly enters: Entry;
 }
 
-export type UserSpreads = Readonly<Record<string, Spread>>;
+export type UserSpreads = Readonly<Record<string, Distribution>>;
 
 export interface Uncertainty {
   readonly marks: UserSpreads;
@@ -161,9 +161,9 @@ function hasRange(row: BillRow): boolean {
 function positionsIn({scenario, tier, demand}: Figures, catalog: Catalog): (table: string) => number {
   const {clusters, machines} = scenario;
   const at = (id: "small" | "medium" | "large" | "xl", of = {clusters, machines}) =>
-    inNumbers(() => positionIn(tierNamed(id, catalog), of.clusters, of.machines));
+    evaluateAsNumbers(() => positionIn(tierNamed(id, catalog), of.clusters, of.machines));
   const part = greatest(demand.managementClusters, ({clusters}) => clusters) ?? {clusters, machines};
-  const own = inNumbers(() => tableFor(part, tier.id, contextOf(scenario, catalog)));
+  const own = evaluateAsNumbers(() => tableFor(part, tier.id, createSizingContext(scenario, catalog)));
   return (table) => {
     if (table === own.tier) return own.position;
     return table === "small" || table === "medium" || table === "large" ? at(table, part) : at("xl");

@@ -1,6 +1,6 @@
 import type {PriceBookId} from "../catalog/price-books.js";
 import type {CostForecast} from "../growth/annual-cost.js";
-import type {GrowthAhead} from "../growth/growth.js";
+import type {GrowthForecast} from "../growth/growth.js";
 import type {LimitsForecast} from "../growth/limits-forecast.js";
 import type {ReserveNow} from "../growth/reserve.js";
 import type {DesignZone, SliderKind} from "../plan/design-zones.js";
@@ -51,7 +51,7 @@ export interface Answers {
   readonly forecast: Forecast;
   readonly overview: OverviewDetails;
   readonly layouts: LayoutsAhead;
-  readonly money: Pick<GrowthAhead, "money" | "payments"> & {readonly reserve: ReserveNow | undefined};
+  readonly money: Pick<GrowthForecast, "money" | "payments"> & {readonly reserve: ReserveNow | undefined};
   readonly budget: number | undefined;
   readonly cost: CostForecast | undefined;
   readonly marginal: MarginalCost | undefined;

@@ -1,8 +1,8 @@
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {growthOf} from "../growth/growth.js";
+import {forecastGrowth} from "../growth/growth.js";
 import {describeReserveNow} from "../growth/reserve.js";
-import {once} from "../model/once.js";
+import {memoize} from "../model/once.js";
 import {findDesignZones} from "../plan/design-zones.js";
 import {completeScenario} from "../scenario/scenario.js";
 import {summarizeFleets} from "../sweep/fleet-summary.js";
@@ -59,8 +59,8 @@ export function riskService(tables: RiskTables): RiskService {
 }
 
 /** Of the last fleet, about which several questions come. */
-const grown = once(
-  (input: RiskSetting["input"], catalog: Catalog, today: string) => growthOf(input, catalog, today),
+const grown = memoize(
+  (input: RiskSetting["input"], catalog: Catalog, today: string) => forecastGrowth(input, catalog, today),
   (input, catalog, today) => [catalog, JSON.stringify([input, today])],
   1
 );

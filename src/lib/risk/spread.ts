@@ -1,7 +1,7 @@
 import type {Estimate} from "../model/estimates.js";
 
 /** How sure a figure is: three points of a PERT distribution, or three quantiles somebody vouches for. */
-export type Spread = PertSpread | QuantileSpread;
+export type Distribution = PertSpread | QuantileSpread;
 
 export type PertSpread = {readonly kind: "pert"} & Estimate;
 
@@ -16,18 +16,18 @@ const PERT_WEIGHT = 4;
 const CELLS = 400;
 const LOGIT_OF_P90 = Math.log(9);
 
-export const middleOf = (spread: Spread) => pointsOf(spread)[1];
+export const middleOf = (spread: Distribution) => pointsOf(spread)[1];
 
-export function isFixed(spread: Spread): boolean {
+export function isFixed(spread: Distribution): boolean {
   const [from, , to] = pointsOf(spread);
   return from === to;
 }
 
-export function pointsOf(spread: Spread): [number, number, number] {
+export function pointsOf(spread: Distribution): [number, number, number] {
   return spread.kind === "pert" ? [spread.low, spread.likely, spread.high] : [spread.p10, spread.p50, spread.p90];
 }
 
-export function spreadProblem(spread: Spread): string | undefined {
+export function spreadProblem(spread: Distribution): string | undefined {
   const names = spread.kind === "pert" ? ["low", "likely", "high"] : ["P10", "P50", "P90"];
   const points = pointsOf(spread);
   const missing = points.findIndex((point) => !Number.isFinite(point));
@@ -46,7 +46,7 @@ export function spreadProblem(spread: Spread): string | undefined {
  *
  * @param shares between 0 and 1, in rising order
  */
-export function quantilesOf(spread: Spread, shares: Float64Array): Float64Array {
+export function quantilesOf(spread: Distribution, shares: Float64Array): Float64Array {
   if (isFixed(spread)) return new Float64Array(shares.length).fill(middleOf(spread));
   return spread.kind === "pert" ? pertQuantiles(spread, shares) : logisticQuantiles(spread, shares);
 }
@@ -55,7 +55,7 @@ export function quantilesOf(spread: Spread, shares: Float64Array): Float64Array 
  * The quantiles of a figure that may be known to orders of magnitude only. Over such a range the logarithm has the PERT
  * distribution: else the likeliest value drowns in the high end, which often is one old measurement.
  */
-export function quantilesOfFigure(spread: Spread, shares: Float64Array): Float64Array {
+export function quantilesOfFigure(spread: Distribution, shares: Float64Array): Float64Array {
   if (spread.kind === "quantiles" || spread.low <= 0 || spread.high <= WIDE * spread.low)
     return quantilesOf(spread, shares);
   const {kind, low, likely, high} = spread;
@@ -66,7 +66,7 @@ export function quantilesOfFigure(spread: Spread, shares: Float64Array): Float64
  * The quantiles of a price. A price can rise further than it can fall, and likely is what most pay: as many draws lie below
  * it as above, so that a plan at likely prices stands in the middle of its draws.
  */
-export function quantilesOfPrice(spread: Spread, shares: Float64Array): Float64Array {
+export function quantilesOfPrice(spread: Distribution, shares: Float64Array): Float64Array {
   if (spread.kind === "quantiles" || isFixed(spread)) return quantilesOf(spread, shares);
   const below = shareBelowLikely(spread);
   const around = shares.map((share) => (share < 0.5 ? 2 * share * below : below + (2 * share - 1) * (1 - below)));

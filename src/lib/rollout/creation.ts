@@ -7,10 +7,10 @@ import type {BillLineValues} from "../model/bill.js";
 import type {Estimate} from "../model/estimates.js";
 import {formula} from "../model/formula.js";
 import {largest, product, smallest, sum, sumOver} from "../model/sums.js";
-import {choose, figure, fromScenario, fromTable, placedAt, type Value} from "../model/value.js";
+import {branchOn, figure, fromScenario, fromTable, type Value, withLocation} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
-import type {Context, Part} from "../sizing/context.js";
-import {loadOf, toCreate} from "../sizing/context.js";
+import type {FleetShare, SizingContext} from "../sizing/context.js";
+import {computeClusterLoad, creationLoad} from "../sizing/context.js";
 import {type CreationPace, componentOf, paceOf, versionOf} from "../sizing/controllers.js";
 import {hostedClusters} from "../sizing/hosted-control-planes.js";
 import {deploymentsOf, groupsOf, rolloutConstant} from "./groups.js";
@@ -19,7 +19,7 @@ import {SCALE_OUT, tunedSteps} from "./scale-out.js";
 export const minutesAtRate = formula("{calls} / ({calls/s} × 60)");
 
 /** Calls over the rate of the slowest client, at the defaults of the version and at the rate Metal3 set. */
-export function creationOf(part: Part, context: Context) {
+export function creationOf(part: FleetShare, context: SizingContext) {
   const {scenario, catalog} = context;
   const constant = (id: string) => rolloutConstant(id, catalog);
   const deployments = deploymentsOf(groupsOf(part, context));
@@ -70,9 +70,9 @@ export const timeByCpu = formula(
  * CPU seconds for each cluster and machine created, on one control-plane node: there it was measured, and a manager keeps one
  * connection, so that one API server answers all of its calls.
  */
-export function creationCpuOf(part: Part, bill: readonly BillLineValues[], context: Context) {
+export function creationCpuOf(part: FleetShare, bill: readonly BillLineValues[], context: SizingContext) {
   const taken = programs.map(([id, name]) =>
-    toCreate({label: `${name} CPU time to create all machines`, unit: "s"}, `${id}-seconds`, part, context)
+    creationLoad({label: `${name} CPU time to create all machines`, unit: "s"}, `${id}-seconds`, part, context)
   );
   const {constant} = context;
   const label = "Workers above the MachineDeployment contention threshold";
@@ -85,7 +85,7 @@ export function creationCpuOf(part: Part, bill: readonly BillLineValues[], conte
   const node = bill.find(({managementCluster, role}) => managementCluster === part.id && role === "control-plane");
   if (!node) throw new Error(`${part.id} has no control plane`);
   const vcpu = node.vcpu.plan; // of one control-plane node
-  const first = [loadOf(part, context).controlPlaneMachines, nodeMinutes(context)];
+  const first = [computeClusterLoad(part, context).controlPlaneMachines, nodeMinutes(context)];
   const minutes = figure("CPU-bound creation time", "min", timeByCpu, ...first, seconds, vcpu);
   return {seconds, vcpu, minutes};
 }
@@ -101,12 +101,12 @@ export type WaitId = "clients" | "cpu" | "controllers" | "provider" | "cluster" 
 /** All of it goes on side by side, so that the slowest decides; the first of several that are equal. */
 export function creationTimeOf(waits: readonly Wait[]) {
   const minutes = waits.map((wait) => wait.minutes);
-  const slowest = choose((...all) => waits[all.indexOf(Math.max(...all))]?.id, ...minutes);
+  const slowest = branchOn((...all) => waits[all.indexOf(Math.max(...all))]?.id, ...minutes);
   if (!slowest) throw new Error("nothing to wait for");
   return {waits, minutes: figure("Time to create all clusters", "min", largest, ...minutes), slowest};
 }
 
-function nodeMinutes(context: Context): Estimate<Value> {
+function nodeMinutes(context: SizingContext): Estimate<Value> {
   return figure("Time for a machine to join as a node", "min")`
     max({minutes to join}${rolloutConstant("node-add", context.catalog)},
     {seconds to provision}${paceOf(context).seconds} / 60)`;
@@ -116,7 +116,7 @@ function nodeMinutes(context: Context): Estimate<Value> {
  * Minutes until a new cluster is there though nothing else goes on: however few are created, its machines wait for each
  * other. Of several classes the slowest counts.
  */
-export function newClusterMinutes(part: Part, context: Context): Estimate<Value> {
+export function newClusterMinutes(part: FleetShare, context: SizingContext): Estimate<Value> {
   const each = nodeMinutes(context);
   const clusters = groupsOf(part, context).map(({id, controlPlaneMachines, workers}) => {
     // those of the control plane come one by one, and workers beside them as soon as the first one is there
@@ -125,12 +125,12 @@ export function newClusterMinutes(part: Part, context: Context): Estimate<Value>
       min(1, ceil({control plane machines})) + min(1, ceil({workers}${workers})))`;
     return {id, minutes: figure("Creation time per cluster", "min", product, inTurn, each)};
   });
-  const minutes = clusters.map((one) => placedAt(one.id, one.minutes));
+  const minutes = clusters.map((one) => withLocation(one.id, one.minutes));
   return figure("Creation time for the slowest cluster", "min", largest, ...minutes);
 }
 
 /** Minutes until their operator has made all hosted control planes; undefined where it makes all side by side. */
-export function controlPlaneMinutes(part: Part, context: Context): Value | undefined {
+export function controlPlaneMinutes(part: FleetShare, context: SizingContext): Value | undefined {
   const {scenario, catalog} = context;
   const [id, clusters] = [`${scenario.hostedControlPlanes}-seconds-per-cluster`, hostedClusters(part, context)];
   if (clusters === null || !catalog.rolloutConstants.some((row) => row.id === id)) return undefined;
@@ -142,7 +142,7 @@ export function controlPlaneMinutes(part: Part, context: Context): Value | undef
 }
 
 /** Time to create every machine of a management cluster. Source: S001, IP pools of the checklist. */
-export function provisioningOf({machines}: Part, context: Context) {
+export function provisioningOf({machines}: FleetShare, context: SizingContext) {
   const {constant} = context;
   const {seconds, atOnce} = paceOf(context);
   const {perMinute, hours} = rateOf(machines, seconds.likely, atOnce);

@@ -5,19 +5,19 @@ import {estimateIn} from "../model/rows.js";
 import {difference, product, sumOver} from "../model/sums.js";
 import {figure, fromScenario, numberOf, type Value} from "../model/value.js";
 import type {ClusterClass} from "../scenario/field-kinds.js";
-import type {ClusterLoad, Context, Part} from "../sizing/context.js";
+import type {ClusterLoad, FleetShare, SizingContext} from "../sizing/context.js";
 
 export const proportion = formula("{clusters} × {profile clusters} / {fleet clusters}");
 
 export type UpgradeGroup = Omit<ClusterLoad, "region" | "machines" | "pools">;
 
-export function groupsOf(part: Part, context: Context): UpgradeGroup[] {
+export function groupsOf(part: FleetShare, context: SizingContext): UpgradeGroup[] {
   const {classes} = context.scenario;
   return classes.length ? classes.map((each) => groupOfClass(each, part, context)) : [wholeGroup(part, context)];
 }
 
 /** Control-plane machines come first where there are too few machines for all. */
-function wholeGroup(part: Part, {scenario}: Context): UpgradeGroup {
+function wholeGroup(part: FleetShare, {scenario}: SizingContext): UpgradeGroup {
   const input = (key: "controlPlaneMachines" | "machineDeployments", label: string, unit: string) =>
     fromScenario(key, label, unit, scenario[key]);
   const machines = figure("Average machines per cluster", "machines")`
@@ -37,7 +37,7 @@ function wholeGroup(part: Part, {scenario}: Context): UpgradeGroup {
 }
 
 /** Classes are spread over management clusters as the clusters are. */
-function groupOfClass(each: ClusterClass, part: Part, {scenario}: Context): UpgradeGroup {
+function groupOfClass(each: ClusterClass, part: FleetShare, {scenario}: SizingContext): UpgradeGroup {
   const input = (label: string, unit: string, number: number) =>
     fromScenario("classes", `${label} in profile ${each.name}`, unit, number);
   const clusters = input("Clusters", "clusters", each.clusters);

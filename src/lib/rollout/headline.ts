@@ -1,5 +1,5 @@
 import type {Catalog} from "../catalog/tables.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import type {Figures} from "../sizing/figures.js";
 import {listed} from "../text/fill.js";
 import {formatDuration} from "../text/format.js";
@@ -16,7 +16,7 @@ export function rolloutHeadline(
 ): string {
   const {time, upgrade, fleet, provisioning, scaleOut} = rollout;
   const beyond = scaleOut.extrapolated && scaleOut.measuredTo;
-  const nameOf = (id: string) => say(catalog, `rollout-wait/${id}`, {capi: scenario.capiVersion, beyond});
+  const nameOf = (id: string) => formatMessage(catalog, `rollout-wait/${id}`, {capi: scenario.capiVersion, beyond});
   const next = time.waits
     .filter(({id}) => id !== time.slowest)
     .sort((a, b) => b.minutes - a.minutes)
@@ -31,9 +31,10 @@ export function rolloutHeadline(
   };
   const atOnce = {clusters: fleet.clustersAtOnce.likely, machines: fleet.surgeMachines.likely};
   const said = [
-    say(catalog, "rollout-time", fillings),
+    formatMessage(catalog, "rollout-time", fillings),
     // of the whole fleet, as the sentence before it: management clusters upgrade theirs side by side
-    upgradeMisfit(upgrade, catalog) ?? say(catalog, "rollout-upgrade", {hours: upgrade.windowHours, ...atOnce}),
+    upgradeMisfit(upgrade, catalog) ??
+      formatMessage(catalog, "rollout-upgrade", {hours: upgrade.windowHours, ...atOnce}),
     paceWords(scenario, provisioning, catalog)
   ];
   return said.filter(Boolean).join(" ");

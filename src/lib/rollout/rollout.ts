@@ -1,15 +1,15 @@
 import type {Catalog} from "../catalog/tables.js";
 import {factsOf} from "../catalog/vocabulary.js";
 import {levels} from "../model/estimates.js";
-import {say} from "../model/say.js";
-import {figure, fromScenario, inNumbers, type Numbers, type Value} from "../model/value.js";
+import {formatMessage} from "../model/say.js";
+import {type Evaluated, evaluateAsNumbers, figure, fromScenario, type Value} from "../model/value.js";
 import {fields, type Scenario} from "../scenario/fields.js";
 import {optionText} from "../scenario/link.js";
-import {contextOf, type Part} from "../sizing/context.js";
+import {createSizingContext, type FleetShare} from "../sizing/context.js";
 import type {CreationPace} from "../sizing/controllers.js";
 import {contextOfPart} from "../sizing/environments.js";
 import type {FiguresValues} from "../sizing/figures.js";
-import {isManaged, managedClusters, partsOf} from "../sizing/management.js";
+import {hasNoControlPlaneMachines, managedClusters, splitFleet} from "../sizing/management.js";
 import {formatDuration} from "../text/format.js";
 import {
   controlPlaneMinutes,
@@ -22,24 +22,24 @@ import {
 import {batchPlanOf, scaleOut} from "./scale-out.js";
 import {upgradeOf, upgradeOfFleet} from "./upgrade.js";
 
-export type Rollout = Numbers<ReturnType<typeof rolloutWith>>;
+export type Rollout = Evaluated<ReturnType<typeof rolloutWith>>;
 
 type RolledOut = Pick<FiguresValues, "scenario" | "management" | "bill"> & {
   readonly ladder: {readonly largestManagementCluster: string};
 };
 
-export function rollout(plan: Numbers<RolledOut>, catalog: Catalog): Rollout {
-  return inNumbers(() => rolloutWith(plan, catalog));
+export function rollout(plan: Evaluated<RolledOut>, catalog: Catalog): Rollout {
+  return evaluateAsNumbers(() => rolloutWith(plan, catalog));
 }
 
 /** Management clusters work side by side: all but `fleet` and `managedService` is about the largest one. */
 export function rolloutWith(plan: RolledOut, catalog: Catalog) {
   const {scenario, management, bill, ladder} = plan;
-  const whole = contextOf(scenario, catalog);
+  const whole = createSizingContext(scenario, catalog);
   const context = contextOfPart(ladder.largestManagementCluster, management, whole);
-  const parts = partsOf(management);
+  const parts = splitFleet(management);
   const canary = {id: "canary", region: "", clusters: context.input("clusters"), machines: context.input("machines")};
-  const largest: Part = parts.find(({id}) => id === ladder.largestManagementCluster) ?? canary; // where files are for it
+  const largest: FleetShare = parts.find(({id}) => id === ladder.largestManagementCluster) ?? canary; // where files are for it
   const curve = scaleOut(largest.clusters, catalog);
   const creation = creationOf(largest, context);
   const cpu = creationCpuOf(largest, bill, context);
@@ -78,7 +78,7 @@ export function rolloutWith(plan: RolledOut, catalog: Catalog) {
 
 /** Nodes of the largest cluster that a cloud's managed service runs, by classes; without them of one on average. */
 function managedNodes({classes, machines, clusters}: Scenario): Value {
-  const workers = classes.filter(isManaged).map((each) => each.workers);
+  const workers = classes.filter(hasNoControlPlaneMachines).map((each) => each.workers);
   return classes.length
     ? fromScenario(
         "classes",
@@ -94,13 +94,13 @@ function managedNodes({classes, machines, clusters}: Scenario): Value {
 /** The pace that a plan assumes; "" where it is set, and where the guide has it. */
 export function paceWords(
   {provider, prismCreateSeconds}: Pick<Scenario, "provider" | "prismCreateSeconds">,
-  {seconds, atOnce}: Numbers<CreationPace>,
+  {seconds, atOnce}: Evaluated<CreationPace>,
   catalog: Catalog
 ): string {
   if (factsOf(provider).isInGuide || prismCreateSeconds !== "auto") return "";
   const [low, likely, high] = levels.map((level) => secondsWords(seconds[level]));
   const fillings = {machines: atOnce, likely, low, high, provider: optionText(fields.provider, provider)};
-  return say(catalog, "rollout-pace", fillings);
+  return formatMessage(catalog, "rollout-pace", fillings);
 }
 
 const LONG_SECONDS = 90;

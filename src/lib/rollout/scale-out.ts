@@ -1,10 +1,10 @@
 import type {ScaleOutRow} from "../catalog/reference-schemas.js";
 import type {BatchRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {formula, inGroups, type Rule} from "../model/formula.js";
+import {type Formula, formula, inGroups} from "../model/formula.js";
 import {sumOver, sumValues} from "../model/sums.js";
 import {figure, fromScenario, fromTable, numberOf, type Value} from "../model/value.js";
-import type {Context, Part} from "../sizing/context.js";
+import type {FleetShare, SizingContext} from "../sizing/context.js";
 import {paceOf} from "../sizing/controllers.js";
 
 export type BatchPhase = ReturnType<typeof phaseFrom>;
@@ -12,7 +12,7 @@ export type BatchPhase = ReturnType<typeof phaseFrom>;
 const FILE = "rollout/batches.csv";
 
 /** With a pause after each batch for the checks. Source: S001's scale tests; Metal3's times with raised limits. */
-export function batchPlanOf(part: Part, curve: ScaleOut, context: Context) {
+export function batchPlanOf(part: FleetShare, curve: ScaleOut, context: SizingContext) {
   const {catalog} = context;
   const phases: BatchPhase[] = [];
   let start = fromScenario("clusters", "Initial clusters", "clusters", 0);
@@ -34,7 +34,7 @@ export function batchPlanOf(part: Part, curve: ScaleOut, context: Context) {
  * The batches of a size, of which the last may be smaller; none where the fleet does not reach it. Controllers, by what
  * Metal3 measured for clusters of one machine, and provider work side by side; after each batch comes a pause.
  */
-function phaseFrom(row: BatchRow, from: Value, part: Part, {a, b}: ScaleOut, context: Context) {
+function phaseFrom(row: BatchRow, from: Value, part: FleetShare, {a, b}: ScaleOut, context: SizingContext) {
   const {seconds, atOnce} = paceOf(context);
   const cell = (column: "clustersTo" | "size" | "pauseSeconds") => fromTable(FILE, row, column);
   const reached = figure(`Clusters at the end of the phase (batches of ${row.size})`, "clusters");
@@ -108,7 +108,7 @@ export function closestCurve(points: readonly Point[]) {
   return b < 0 ? {a: nt / n2, b: 0} : {a, b};
 }
 
-const partOfCurve = (part: "a" | "b"): Rule => ({
+const partOfCurve = (part: "a" | "b"): Formula => ({
   prose: "fitted",
   names: [],
   write: (...terms) => {
@@ -119,5 +119,5 @@ const partOfCurve = (part: "a" | "b"): Rule => ({
     closestCurve(terms.flatMap((n, index): Point[] => (index % 2 ? [] : [[n, terms[index + 1] ?? 0]])))[part]
 });
 
-export const linearPart: Rule = partOfCurve("a");
-export const quadraticPart: Rule = partOfCurve("b");
+export const linearPart: Formula = partOfCurve("a");
+export const quadraticPart: Formula = partOfCurve("b");

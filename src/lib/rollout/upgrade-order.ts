@@ -1,8 +1,8 @@
 import {least} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {layoutConstant} from "../model/rows.js";
-import {say} from "../model/say.js";
-import {inNumbers} from "../model/value.js";
+import {formatMessage} from "../model/say.js";
+import {evaluateAsNumbers} from "../model/value.js";
 import type {Figures} from "../sizing/figures.js";
 
 type Planned = Pick<Figures, "management" | "demand">;
@@ -32,8 +32,8 @@ export function upgradeOrder({management, demand}: Planned, catalog: Catalog) {
   return stages
     .filter(({ids}) => ids.length)
     .map(({kind, name, ids}) => {
-      const days = inNumbers(() => layoutConstant(`upgrade-days-${kind}`, catalog)).likely;
-      const who = say(catalog, `upgrade-stage/${kind}${kind === "rest" && !first.length ? "/all" : ""}`, {
+      const days = evaluateAsNumbers(() => layoutConstant(`upgrade-days-${kind}`, catalog)).likely;
+      const who = formatMessage(catalog, `upgrade-stage/${kind}${kind === "rest" && !first.length ? "/all" : ""}`, {
         name,
         region
       });
@@ -46,7 +46,7 @@ export function upgradeOrder({management, demand}: Planned, catalog: Catalog) {
 export function upgradeSteps(plan: Planned, catalog: Catalog): string[] {
   const stages = upgradeOrder(plan, catalog);
   const said = stages.map(({managementClusters: ids, ...stage}) =>
-    say(catalog, "upgrade-step", {...stage, ids: ids[0] !== "canary" && ids})
+    formatMessage(catalog, "upgrade-step", {...stage, ids: ids[0] !== "canary" && ids})
   );
   return stages.length > 1 ? said : [];
 }

@@ -1,10 +1,10 @@
 import type {Catalog} from "../catalog/tables.js";
 import {type Estimate, eachLevel, levels} from "../model/estimates.js";
-import type {Rule} from "../model/formula.js";
-import {say} from "../model/say.js";
+import type {Formula} from "../model/formula.js";
+import {formatMessage} from "../model/say.js";
 import {ceilingOfRatio, largest, product, sum, sumOver} from "../model/sums.js";
-import {estimateOf, figure, fromScenario, type Numbers, numberOf, placedAt, type Value} from "../model/value.js";
-import type {Context, Part} from "../sizing/context.js";
+import {type Evaluated, estimateOf, figure, fromScenario, numberOf, type Value, withLocation} from "../model/value.js";
+import type {FleetShare, SizingContext} from "../sizing/context.js";
 import {paceOf} from "../sizing/controllers.js";
 import {formatDuration} from "../text/format.js";
 import {hoursToCreate} from "./creation.js";
@@ -13,7 +13,7 @@ import {groupsOf, rolloutConstant, type UpgradeGroup} from "./groups.js";
 export type Upgrade = ReturnType<typeof upgradeOf>;
 
 /** Replaces every machine. Source: S004, node scaling; Cluster API's rollout with one surge machine. */
-export function upgradeOf(part: Part, context: Context) {
+export function upgradeOf(part: FleetShare, context: SizingContext) {
   const {scenario, catalog} = context;
   const {seconds, atOnce} = paceOf(context);
   const {machines} = part;
@@ -25,10 +25,15 @@ export function upgradeOf(part: Part, context: Context) {
   const groups = groupsOf(part, context).map((group) =>
     upgradeGroup(group, minutesPerMachine, windowHours, constant("surge").likely)
   );
-  const over = (label: string, unit: string, rule: Rule, of: (group: (typeof groups)[number]) => Estimate<Value>) => {
+  const over = (
+    label: string,
+    unit: string,
+    rule: Formula,
+    of: (group: (typeof groups)[number]) => Estimate<Value>
+  ) => {
     const [only, ...others] = groups;
     if (only && !others.length) return of(only);
-    return figure(label, unit, rule, ...groups.map((group) => placedAt(group.id, of(group))));
+    return figure(label, unit, rule, ...groups.map((group) => withLocation(group.id, of(group))));
   };
   const clusterHours = over("Upgrade time for the slowest cluster", "h", largest, ({hours}) => hours);
   const surgeMachines = over("Surge machines", "machines", sum, ({surge}) => surge);
@@ -63,7 +68,7 @@ export function upgradeOfFleet(upgrades: readonly (Upgrade & {readonly id: strin
   };
 }
 
-export function verdictOf({holds}: Pick<Numbers<Upgrade>, "holds">): "holds" | "may hold" | "does not hold" {
+export function verdictOf({holds}: Pick<Evaluated<Upgrade>, "holds">): "holds" | "may hold" | "does not hold" {
   const count = levels.filter((level) => holds[level]).length;
   return count === levels.length ? "holds" : count ? "may hold" : "does not hold";
 }
@@ -105,7 +110,7 @@ export function upgradeMisfit(upgrade: Misfit, catalog: Catalog): string | undef
   if (verdict === "holds") return undefined;
   const [low, , high] = levels.map((level) => formatDuration(upgrade.shortestHours[level] * 60));
   const fillings = {window: upgrade.windowHours, low, high: low === high ? undefined : high};
-  return say(catalog, `upgrade-misfit/${verdict}`, fillings);
+  return formatMessage(catalog, `upgrade-misfit/${verdict}`, fillings);
 }
 
-type Misfit = Pick<Numbers<Upgrade>, "windowHours" | "shortestHours" | "holds">;
+type Misfit = Pick<Evaluated<Upgrade>, "windowHours" | "shortestHours" | "holds">;

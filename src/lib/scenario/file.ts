@@ -1,10 +1,10 @@
 import type {Catalog} from "../catalog/tables.js";
-import {accepted, freeName, isObject, jsonInText, jsonOrNothing, naming, parseJson} from "../text/parse.js";
+import {freeName, isObject, jsonInText, parseJson, tryParseJson, valueOrThrow, withErrorPrefix} from "../text/parse.js";
 import {type FieldKey, fields, type ScenarioInput} from "./fields.js";
 import {growthFieldNamed} from "./growth-fields.js";
 import {type OpenedScenario, ofSecond, withReadings} from "./link.js";
 import {parseValue} from "./parse.js";
-import {asOfVersion, retiredDefaults, VERSION} from "./released.js";
+import {applyLegacyDefaults, retiredDefaults, VERSION} from "./released.js";
 import {problemText, scenarioProblem, withoutDerivedFields} from "./scenario.js";
 
 export const scenarioSchemaId = "headroom.scenario/2";
@@ -27,10 +27,10 @@ export function parseScenarioFile(text: string, catalog?: Catalog): OpenedScenar
   if (schema !== undefined && schema !== scenarioSchemaId && schema !== firstScenarioId)
     throw new Error(`schema must be ${scenarioSchemaId} or ${planSchemaId}, got ${JSON.stringify(schema)}`);
   const input = checkScenario(rest);
-  if (schema === firstScenarioId) return {input: asOfVersion(input, 1)};
+  if (schema === firstScenarioId) return {input: applyLegacyDefaults(input, 1)};
   if (schema && version === undefined && catalog) return ofSecond(input, catalog);
   if (version === undefined) return withReadings(input);
-  return {input: asOfVersion(input, checkVersion(version))};
+  return {input: applyLegacyDefaults(input, checkVersion(version))};
 }
 
 function checkVersion(version: unknown): number {
@@ -43,7 +43,7 @@ function scenarioOfPlan({scenario, auto}: Readonly<Record<string, unknown>>, cat
   if (!isObject(scenario)) throw new Error("is a plan without a scenario field");
   const unset = Array.isArray(auto) ? auto.map((name) => [name, "auto"]) : [];
   const planned = checkScenario({...scenario, ...Object.fromEntries(unset)});
-  const written = asOfVersion(planned, planned.platform ? 3 : 1);
+  const written = applyLegacyDefaults(planned, planned.platform ? 3 : 1);
   return catalog ? withoutDerivedFields(written, catalog) : written;
 }
 
@@ -51,7 +51,7 @@ function scenarioOfPlan({scenario, auto}: Readonly<Record<string, unknown>>, cat
 export function checkScenario(object: Readonly<Record<string, unknown>>): ScenarioInput {
   const entries = Object.entries(object).map(([key, value]) => {
     if (!Object.hasOwn(fields, key)) throw new Error(`${JSON.stringify(key)} is not a valid scenario field`);
-    return [key, naming(key, () => accepted(parseValue(fields[key as FieldKey], value)))];
+    return [key, withErrorPrefix(key, () => valueOrThrow(parseValue(fields[key as FieldKey], value)))];
   });
   const input: ScenarioInput = Object.fromEntries(entries);
   const problem = scenarioProblem(input);
@@ -112,7 +112,7 @@ const MOST_QUERY = 20_000;
 /** Never throws. */
 export function parseSaved(text: string): SavedScenarios {
   if (text === "") return {scenarios: [], unread: []};
-  const content = jsonOrNothing(text);
+  const content = tryParseJson(text);
   if (!isObject(content) || content.schema !== SCHEMA || !Array.isArray(content.scenarios))
     return {scenarios: [], unread: [], problem: `the saved scenarios are not in the supported format (${SCHEMA})`};
   const entries: unknown[] = content.scenarios;

@@ -9,7 +9,7 @@ import {type FieldKey, fieldKeys, fieldNamed, fields, type ScenarioInput} from "
 import {growthFieldNamed} from "./growth-fields.js";
 import {formatMilestones} from "./milestones.js";
 import {type Checked, formatAmounts, formatClasses, formatRegions, parseField} from "./parse.js";
-import {asOfVersion, endOf, mayBeOfFirstTwo, VERSION, withOwnBook} from "./released.js";
+import {applyLegacyDefaults, endOf, mayBeOfFirstTwo, VERSION, withOwnBook} from "./released.js";
 import {bookOfScenario, changedFields, completeScenario, problemText, scenarioProblem} from "./scenario.js";
 
 export interface OpenedScenario {
@@ -89,7 +89,7 @@ function parseFields(query: string, catalog: Catalog): FromLink {
   if (version !== null && !isKnown)
     problems.push(`v must be a version from 1 to ${VERSION}, got ${quoted(version, 40)}. Using the current defaults`);
   const settled = settle(input, problems, catalog);
-  if (isKnown) return {...settled, input: asOfVersion(settled.input, Number(version))};
+  if (isKnown) return {...settled, input: applyLegacyDefaults(settled.input, Number(version))};
   return {...settled, ...(namesBasis(query) ? ofSecond : ofFirst)(settled.input, catalog)};
 }
 
@@ -100,7 +100,7 @@ function parseFields(query: string, catalog: Catalog): FromLink {
 export function parseStoredLink(query: string, catalog: Catalog): FromLink {
   const link = parseLink(query, catalog);
   const isFirst = !namesBasis(query) && !new URLSearchParams(query).has("v") && mayBeOfFirstTwo(link.input);
-  return isFirst ? {input: asOfVersion(link.input, 1), problems: link.problems} : link;
+  return isFirst ? {input: applyLegacyDefaults(link.input, 1), problems: link.problems} : link;
 }
 
 export function namesBasis(query: string): boolean {
@@ -112,7 +112,7 @@ const ofFirst = (given: ScenarioInput, catalog: Catalog) => withReadings(given, 
 
 /** Links with a basis and files of the second schema that name no version were written by the second or the third. */
 export function ofSecond(given: ScenarioInput, catalog: Catalog): OpenedScenario {
-  const input = asOfVersion(given, 3);
+  const input = applyLegacyDefaults(given, 3);
   return withReadings(input, olderReading(given, input, 2, catalog));
 }
 
@@ -130,7 +130,7 @@ const weightyFields = ["basis", "platform", "headroomPercent", "hosts", "priceBo
 
 /** What one of the first two versions meant by it, where it can be theirs and that is another plan than `newer`. */
 function olderReading(given: ScenarioInput, newer: ScenarioInput, version: 1 | 2, catalog: Catalog) {
-  const input = asOfVersion(given, version);
+  const input = applyLegacyDefaults(given, version);
   const [now, then] = [completeScenario(newer, catalog), completeScenario(input, catalog)];
   const differing = weightyFields.filter((key) => now[key] !== then[key]);
   if (!differing.length || !mayBeOfFirstTwo(given)) return [];

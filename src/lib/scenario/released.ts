@@ -8,7 +8,7 @@ import {bookOfScenario, buysServers, defaultControlPlaneMachines, scenarioProble
  * Who changes such a default adds a line at the end with what held until then: links and files name the next version from
  * there on. `prices` are those of the server that a price of one's own was for.
  */
-const ended: readonly ScenarioInput[] = [
+const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {basis: "larger"}, // 1, from 22 November 2026
   {
     // 2, from 21 December 2026
@@ -38,7 +38,7 @@ function capiOfFifth({provider, providerVersion = "newest", capiVersion = "auto"
 }
 
 /** The version whose defaults are those of the fields. */
-export const VERSION = ended.length + 1;
+export const VERSION = LEGACY_DEFAULTS.length + 1;
 
 /** The days on which the versions ended that did not name themselves. */
 export const endOf = {1: "December 21, 2026", 2: "December 22, 2026"} as const;
@@ -60,11 +60,11 @@ const SERVER = "onprem/server-usd";
 
 /** Returns the defaults of a version that differ from today's. */
 export function retiredDefaults(version: number): ScenarioInput {
-  return Object.assign({}, ...ended.slice(version - 1).reverse());
+  return Object.assign({}, ...LEGACY_DEFAULTS.slice(version - 1).reverse());
 }
 
 /** A scenario with what the version that wrote it took for what is left out. */
-export function asOfVersion(input: ScenarioInput, version: number): ScenarioInput {
+export function applyLegacyDefaults(input: ScenarioInput, version: number): ScenarioInput {
   const all = retiredDefaults(version);
   const {prices: ofServer, seriesPerCluster, purchaseMonths, startsOnDelivery, controlPlaneMachines, ...defaults} = all;
   const series = input.centraliseMetrics && seriesPerCluster && {seriesPerCluster}; // else nobody counts them

@@ -1,43 +1,43 @@
 import {flatGroup, group} from "d3-array";
-import type {SizedRow} from "../model/bill.js";
-import {once} from "../model/once.js";
+import type {BillLineSpec} from "../model/bill.js";
+import {memoize} from "../model/once.js";
 import {
-  always,
-  choose,
-  currentWay,
+  branchOn,
+  cacheKey,
+  currentEvaluator,
   estimateOf,
   figure,
   fromScenario,
-  identityOf,
+  holdsForAllSamples,
   lazy,
-  placedAt,
-  type Value
+  type Value,
+  withLocation
 } from "../model/value.js";
 import {basisOf} from "./basis.js";
-import type {Context, Part, PartLoad} from "./context.js";
+import type {FleetShare, PartLoad, SizingContext} from "./context.js";
 import {type DemandValues, demandAt, demandOf} from "./demand.js";
 import {type DiskWrites, disksOf} from "./disk-writes.js";
-import {type Table, tableFor, tierOf} from "./guide.js";
-import {askedRows, largerRow, ownNodes} from "./hardware.js";
+import {type GuidePosition, tableFor, tierOf} from "./guide.js";
+import {largerRow, managementNodeCount, sizeNodeGroupsByDemand} from "./hardware.js";
 import {hostedRow} from "./hosted-control-planes.js";
-import {apiMemoryOf, mendableUses, usesOf} from "./limit-use.js";
+import {apiMemoryOf, limitUsage, scaleOutLimitUsage} from "./limit-use.js";
 import {fullestOf, type LimitUse, share} from "./limits.js";
 import type {Placement} from "./management.js";
-import {dedicatedTiers, monitoringRequests} from "./node-sizes.js";
-import {platformOf, platformRequests} from "./platform.js";
+import {monitoringRequests, selectDedicatedTiers} from "./node-sizes.js";
+import {platformRequests, resolvePlatform} from "./platform.js";
 import {knownTargets, type TargetValues} from "./targets.js";
 
 /** A management cluster with everything that follows from its part of the fleet; most is worked out when asked for. */
-export interface SizedPart {
-  readonly part: Part;
+export interface SizedManagementCluster {
+  readonly part: FleetShare;
   /** Of the environments that it manages. */
-  readonly context: Context;
-  readonly table: Table;
+  readonly context: SizingContext;
+  readonly table: GuidePosition;
   readonly demand: () => DemandValues;
   /** What demand alone would buy. */
-  readonly asked: () => readonly SizedRow[];
-  readonly rows: () => readonly SizedRow[];
-  readonly rowsWithDisks: () => readonly (SizedRow & DiskWrites)[];
+  readonly asked: () => readonly BillLineSpec[];
+  readonly rows: () => readonly BillLineSpec[];
+  readonly rowsWithDisks: () => readonly (BillLineSpec & DiskWrites)[];
   readonly targets: () => readonly TargetValues[];
   readonly uses: () => readonly LimitUse[];
   /** The uses of limits that more management clusters mend. */
@@ -51,15 +51,15 @@ type Setting = Pick<Placement, "layout" | "shards">;
 
 /** `known` is what need not be worked out again, or is given. */
 function sizePart(
-  part: Part,
+  part: FleetShare,
   setting: Setting,
-  context: Context,
-  known: Partial<Pick<SizedPart, "demand" | "asked">> = {}
-): SizedPart {
+  context: SizingContext,
+  known: Partial<Pick<SizedManagementCluster, "demand" | "asked">> = {}
+): SizedManagementCluster {
   const [basis, fleetTier] = [basisOf(context), tierOf(context).id];
   const table = tableFor(part, fleetTier, context);
-  const {demand = lazy(() => demandOf(part, ownNodes(context), context))} = known;
-  const {asked = lazy(() => askedRows(demand(), context))} = known;
+  const {demand = lazy(() => demandOf(part, managementNodeCount(context), context))} = known;
+  const {asked = lazy(() => sizeNodeGroupsByDemand(demand(), context))} = known;
   const load = {table, demand, asked};
   const rows = lazy(() => basis.rows(load, context).concat(hostedRow(part, context) ?? []));
   const targets = lazy(() => basis.targets(knownTargets(table.tier, part.clusters, context), load, context));
@@ -68,8 +68,8 @@ function sizePart(
     return rows().map((row) => ({...row, ...disks(row)}));
   });
   const site = () => ({...setting, demand: demand(), rows: rows(), fleetTier, context});
-  const mendable = lazy(() => mendableUses(site()));
-  const uses = lazy(() => usesOf(site(), mendable()));
+  const mendable = lazy(() => scaleOutLimitUsage(site()));
+  const uses = lazy(() => limitUsage(site(), mendable()));
   const ofMeasured = "Workload clusters relative to the largest benchmarked hub";
   const grown = figure(ofMeasured, "ratio", share, part.clusters, context.rule("hub-clusters"));
   return {part, context, table, demand, asked, rows, rowsWithDisks, targets, uses, mendable, grown};
@@ -80,53 +80,60 @@ const MANY = 3;
 
 /** The standard management cluster, and whether those there are shall be like it: limits ask for as many. */
 export interface Standard {
-  readonly one: () => SizedPart;
+  readonly one: () => SizedManagementCluster;
   readonly applies: boolean;
 }
 
 /** Parts with the same numbers are sized once: a fleet of a hundred has few sizes. */
-export function sizeParts(
-  parts: readonly Part[],
+export function sizeManagementClusters(
+  parts: readonly FleetShare[],
   {layout, shards}: Setting,
-  context: Context,
+  context: SizingContext,
   standard?: Standard
-): SizedPart[] {
+): SizedManagementCluster[] {
   const setting = {layout, shards};
   if (parts.length === 1) return parts.map((part) => sizePart(part, setting, context)); // as of most fleets
   const inRegions = group(parts, ({region}) => region);
   const groups = flatGroup(
     parts,
     ({region}) => Math.min(MANY, inRegions.get(region)?.length ?? 1),
-    ({clusters}) => identityOf(clusters),
-    ({machines}) => identityOf(machines)
+    ({clusters}) => cacheKey(clusters),
+    ({machines}) => cacheKey(machines)
   );
-  const found = new Map<Part, SizedPart>();
+  const found = new Map<FleetShare, SizedManagementCluster>();
   for (const [count, , , alike] of groups) {
-    let sized = sizePart(forAll(alike as [Part, ...Part[]]), setting, context);
+    let sized = sizePart(forAll(alike as [FleetShare, ...FleetShare[]]), setting, context);
     if (standard && count > 1) sized = {...sized, grown: shareOfStandard(sized.demand(), standard.one().demand())};
-    if (standard?.applies && count === MANY) sized = likeStandard(sized, standard.one(), setting, context);
+    if (standard?.applies && count === MANY) sized = raiseToStandardSize(sized, standard.one(), setting, context);
     const {demand} = sized;
     for (const part of alike) found.set(part, {...sized, part, demand: lazy(() => demandAt(demand(), part))});
   }
-  return parts.map((part) => found.get(part) as SizedPart);
+  return parts.map((part) => found.get(part) as SizedManagementCluster);
 }
 
 /** The first of some parts of the same size, in whose place the others are sized as well. */
-function forAll([first, ...others]: readonly [Part, ...Part[]]): Part {
+function forAll([first, ...others]: readonly [FleetShare, ...FleetShare[]]): FleetShare {
   if (!others.length) return first;
   const place = `one of ${others.length + 1} identical management clusters`;
-  return {...first, clusters: placedAt(place, first.clusters), machines: placedAt(place, first.machines)};
+  return {...first, clusters: withLocation(place, first.clusters), machines: withLocation(place, first.machines)};
 }
 
-function likeStandard(own: SizedPart, standard: SizedPart, setting: Setting, context: Context): SizedPart {
+function raiseToStandardSize(
+  own: SizedManagementCluster,
+  standard: SizedManagementCluster,
+  setting: Setting,
+  context: SizingContext
+): SizedManagementCluster {
   const {part, demand, grown} = own;
   const fits = fitsStandard(demand(), standard.demand(), grown, context);
-  const rolesOf = ({asked}: SizedPart) =>
+  const rolesOf = ({asked}: SizedManagementCluster) =>
     asked()
       .map(({role}) => role)
       .join();
   const isLaidOutAlike = rolesOf(own) === rolesOf(standard);
-  const asked = isLaidOutAlike ? own.asked() : askedRows(demand(), context, dedicatedTiers(standard.demand(), context));
+  const asked = isLaidOutAlike
+    ? own.asked()
+    : sizeNodeGroupsByDemand(demand(), context, selectDedicatedTiers(standard.demand(), context));
   const rows = asked.map((row, index) => {
     // metrics of workload clusters follow their machines, of which the standard one has few
     const isOwn = row.role === "observability" && context.scenario.centraliseMetrics;
@@ -139,17 +146,17 @@ function likeStandard(own: SizedPart, standard: SizedPart, setting: Setting, con
  * The standard management cluster: full to what may be used, with the machines for each cluster that rules.csv says. Its
  * size follows from everything but the fleet's, so that a fleet that grows buys more of the same and never asks for less.
  */
-export const standardOf = once(
-  (context: Context): SizedPart => {
+export const standardManagementCluster = memoize(
+  (context: SizingContext): SizedManagementCluster => {
     const setting = {layout: "multi", shards: fromScenario("layout", "Not sharded", "shards", 1)} as const;
     const size = (load: PartLoad) => sizePart({id: "standard", region: "", ...load}, setting, context);
     const machines = context.limit("objects-per-type"); // each is an object, so that about as many fit
     const clusters = figure("Workload clusters at the object limit", "clusters")`
       {machines}${machines} / {machines per cluster}${context.rule("standard-density")}`;
     // the first step is exact where use grows in proportion, the second makes up for what an empty one uses already
-    return filled(filled(size({clusters, machines}), size), size);
+    return scaleToLimit(scaleToLimit(size({clusters, machines}), size), size);
   },
-  ({scenario, catalog}) => [currentWay(), catalog, JSON.stringify({...scenario, clusters: 0, machines: 0})],
+  ({scenario, catalog}) => [currentEvaluator(), catalog, JSON.stringify({...scenario, clusters: 0, machines: 0})],
   16
 );
 
@@ -157,9 +164,12 @@ export const standardOf = once(
 const loads = [(demand: DemandValues) => apiMemoryOf(demand), ({apiServerCores}: DemandValues) => apiServerCores];
 
 /** A management cluster that has grown until it uses all that may be used of a limit that more of them mend. */
-function filled(one: SizedPart, size: (load: PartLoad) => SizedPart): SizedPart {
+function scaleToLimit(
+  one: SizedManagementCluster,
+  size: (load: PartLoad) => SizedManagementCluster
+): SizedManagementCluster {
   const {filled: used} = fullestOf(one.mendable(), ({filled}) => filled);
-  if (always((share) => Math.abs(share - 1) < 1e-9, used)) return one;
+  if (holdsForAllSamples((share) => Math.abs(share - 1) < 1e-9, used)) return one;
   const full = (label: string, unit: string, load: Value) => figure(
     `${label} per management cluster at capacity`,
     unit
@@ -181,8 +191,8 @@ function shareOfStandard(own: DemandValues, standard: DemandValues): Value {
 }
 
 /** Whether the standard management cluster's workers carry one's own controllers, metrics and platform. */
-function fitsStandard(own: DemandValues, standard: DemandValues, used: Value, context: Context): boolean {
-  const platform = platformOf(context);
+function fitsStandard(own: DemandValues, standard: DemandValues, used: Value, context: SizingContext): boolean {
+  const platform = resolvePlatform(context);
   const asked = (demand: DemandValues) => {
     const metrics = monitoringRequests(platform, demand, context);
     const {controllerCores, controllerMemoryGiB} = demand;
@@ -193,11 +203,11 @@ function fitsStandard(own: DemandValues, standard: DemandValues, used: Value, co
   const [here, there] = [asked(own), asked(standard)];
   const isCarried = (share: number, ...amounts: number[]) =>
     share <= 1 && here.every((_, index) => (amounts[index] ?? 0) <= (amounts[index + here.length] ?? 0));
-  return choose(isCarried, used, ...here, ...there);
+  return branchOn(isCarried, used, ...here, ...there);
 }
 
 /** Workers that fit are the same in number and size; other figures, such as the disks, may be larger. */
-function standardRow(standard: SizedRow, own: SizedRow, fits: boolean): SizedRow {
+function standardRow(standard: BillLineSpec, own: BillLineSpec, fits: boolean): BillLineSpec {
   const {nodes, vcpu, memoryGiB} = standard;
   return largerRow(standard, fits && own.role === "platform" ? {...own, nodes, vcpu, memoryGiB} : own);
 }

@@ -3,21 +3,21 @@ import type {Catalog} from "../catalog/tables.js";
 import {hasReached} from "../catalog/versions.js";
 import {type DemandFigure, demandFigures, factsOf, type Provider, perLabels, perUnits} from "../catalog/vocabulary.js";
 import type {Estimate} from "../model/estimates.js";
-import type {Rule} from "../model/formula.js";
-import {once} from "../model/once.js";
+import type {Formula} from "../model/formula.js";
+import {memoize} from "../model/once.js";
 import {estimateIn, rowById, ruleValue} from "../model/rows.js";
-import {differenceOf, sumOfProducts, sumValues} from "../model/sums.js";
+import {clampedDifference, sumOfProducts, sumValues} from "../model/sums.js";
 import {
-  currentWay,
+  currentEvaluator,
+  type Evaluator,
   estimateOf,
   figure,
   fromScenario,
   fromTable,
-  placedAt,
+  type Operand,
   type SourcedRow,
-  type Term,
   type Value,
-  type Way
+  withLocation
 } from "../model/value.js";
 import type {ClusterClass, Field} from "../scenario/field-kinds.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
@@ -26,7 +26,7 @@ import {sumOfClasses} from "../scenario/parse.js";
 const CONSTANTS = "demand/constants.csv";
 const LIMITS = "limits.csv";
 
-export interface Context {
+export interface SizingContext {
   readonly scenario: Scenario;
   readonly catalog: Catalog;
   readonly constant: (id: string) => Estimate<Value>;
@@ -37,27 +37,27 @@ export interface Context {
 }
 
 /** What does not depend on the scenario: made once for a catalogue, not for every plan. */
-const sharedOf = once((catalog: Catalog, _way: Way, isOld: boolean) => ({
-  constant: once((id: string) => constantOf(constantFor(id, isOld, catalog), catalog)),
-  rule: once((id: string) => ruleValue(catalog, id)),
-  limit: once((id: string) => fromTable(LIMITS, limitRowOf(id, catalog), "value")),
-  countsOf: once((provider: Provider) => unitCounts(catalog, provider))
+const sharedOf = memoize((catalog: Catalog, _way: Evaluator, isOld: boolean) => ({
+  constant: memoize((id: string) => constantOf(constantFor(id, isOld, catalog), catalog)),
+  rule: memoize((id: string) => ruleValue(catalog, id)),
+  limit: memoize((id: string) => fromTable(LIMITS, limitRowOf(id, catalog), "value")),
+  countsOf: memoize((provider: Provider) => unitCounts(catalog, provider))
 }));
 
 /** One for a scenario, whoever asks: what is remembered by its context is worked out once for a plan. */
-export const contextOf = once(
-  (scenario: Scenario, catalog: Catalog): Context => {
-    const {constant, rule, limit, countsOf} = sharedOf(catalog, currentWay(), isOfRun2023(scenario.capiVersion));
-    const input = once((key: FieldKey) => {
+export const createSizingContext = memoize(
+  (scenario: Scenario, catalog: Catalog): SizingContext => {
+    const {constant, rule, limit, countsOf} = sharedOf(catalog, currentEvaluator(), isOfRun2023(scenario.capiVersion));
+    const input = memoize((key: FieldKey) => {
       const {label, unit = ""}: Field = fields[key];
       return fromScenario(key, label, unit, Number(scenario[key]));
     });
     return {scenario, catalog, constant, rule, limit, counts: countsOf(scenario.provider), input};
   },
-  (scenario, catalog) => [currentWay(), catalog, scenario]
+  (scenario, catalog) => [currentEvaluator(), catalog, scenario]
 );
 
-export const isOfRun2023 = once((capiVersion: string) => !hasReached(capiVersion, "v1.5"));
+export const isOfRun2023 = memoize((capiVersion: string) => !hasReached(capiVersion, "v1.5"));
 
 /** The row of a constant: where the releases that Metal3 measured in 2023 differ, they have one of their own. */
 export function constantFor(id: string, isOld: boolean, {constants}: Catalog): string {
@@ -77,12 +77,12 @@ export function constantOf(id: string, catalog: Catalog): Estimate<Value> {
   return estimateIn(CONSTANTS, catalog.constants, id);
 }
 
-export function figureOf(key: DemandFigure): (template: TemplateStringsArray, ...terms: Term[]) => Estimate<Value>;
-export function figureOf(key: DemandFigure, rule: Rule, ...terms: Term[]): Estimate<Value>;
-export function figureOf(key: DemandFigure, rule?: Rule, ...terms: Term[]): unknown {
+export function figureOf(key: DemandFigure): (template: TemplateStringsArray, ...terms: Operand[]) => Estimate<Value>;
+export function figureOf(key: DemandFigure, rule: Formula, ...terms: Operand[]): Estimate<Value>;
+export function figureOf(key: DemandFigure, rule?: Formula, ...terms: Operand[]): unknown {
   const {label, unit} = demandFigures[key];
   if (rule) return estimateOf(figure(label, unit, rule, ...terms));
-  return (template: TemplateStringsArray, ...inIt: Term[]) => estimateOf(figure(label, unit)(template, ...inIt));
+  return (template: TemplateStringsArray, ...inIt: Operand[]) => estimateOf(figure(label, unit)(template, ...inIt));
 }
 
 const usualSizes = {
@@ -99,17 +99,17 @@ const machineSizeLabels = {
 } as const;
 
 /** What a machine of a workload cluster has: as entered, or a usual size. */
-export function machineSize(key: "workerVcpu" | keyof typeof usualSizes, context: Context): Value {
+export function machineSize(key: "workerVcpu" | keyof typeof usualSizes, context: SizingContext): Value {
   const own = context.scenario.machineSizes[key];
   if (own !== undefined) return fromScenario("machineSizes", machineSizeLabels[key], "", own);
   return key === "workerVcpu" ? context.constant("vcpu-per-worker").likely : context.rule(usualSizes[key]);
 }
 
 /** With the range of usual workers, unless their size was entered. */
-export const workerVcpu = (context: Context): Term =>
+export const workerVcpu = (context: SizingContext): Operand =>
   context.scenario.machineSizes.workerVcpu ? machineSize("workerVcpu", context) : context.constant("vcpu-per-worker");
 
-export interface ClusterLoad extends Part {
+export interface ClusterLoad extends FleetShare {
   readonly controlPlaneMachines: Value;
   readonly workers: Value;
   readonly machineDeployments: Value;
@@ -122,13 +122,13 @@ export interface ClusterLoad extends Part {
 }
 
 /** Management clusters have the classes of the fleet in its proportions: their parts are then not whole numbers. */
-export function loadOf(part: Part, context: Context): ClusterLoad {
+export function computeClusterLoad(part: FleetShare, context: SizingContext): ClusterLoad {
   const {id, region, clusters, machines} = part;
   const {scenario} = context;
   const {controlPlaneMachines, machineDeployments} = scenario.classes.length
     ? shareOfClasses(part, context)
     : alike(part, context);
-  const workers = figure("Workers", "machines", differenceOf, machines, controlPlaneMachines);
+  const workers = figure("Workers", "machines", clampedDifference, machines, controlPlaneMachines);
   return withPools({id, region, clusters, machines, controlPlaneMachines, workers, machineDeployments}, context);
 }
 
@@ -136,7 +136,7 @@ export function loadOf(part: Part, context: Context): ClusterLoad {
  * One machine of each cluster is its control plane, where it has any. Its others are not taken off: the demand would
  * fall where the same machines are spread over more clusters.
  */
-function alike({clusters, machines}: Part, {input}: Context) {
+function alike({clusters, machines}: FleetShare, {input}: SizingContext) {
   return {
     controlPlaneMachines: figure("Control plane machines", "machines")`
       min({machines}${machines}, {control plane machines per cluster}${input("controlPlaneMachines")}
@@ -148,7 +148,7 @@ function alike({clusters, machines}: Part, {input}: Context) {
   };
 }
 
-function shareOfClasses({clusters, machines}: Part, {scenario: {classes}}: Context) {
+function shareOfClasses({clusters, machines}: FleetShare, {scenario: {classes}}: SizingContext) {
   const sums = sumOfClasses(classes);
   const total = (what: string, unit: string, number: number) =>
     fromScenario("classes", `${what} in all cluster profiles`, unit, number);
@@ -180,13 +180,16 @@ export function clustersOfClasses(
     × {matching fleet clusters}${total(`profiles ${which}`, some)}`;
 }
 
-export const fleetLoad = (context: Context) =>
-  loadOf({id: "fleet", region: "", clusters: context.input("clusters"), machines: context.input("machines")}, context);
+export const fleetLoad = (context: SizingContext) =>
+  computeClusterLoad(
+    {id: "fleet", region: "", clusters: context.input("clusters"), machines: context.input("machines")},
+    context
+  );
 
 const poolUnits = {"machine-pools": "machinePool", "managed-pools": "managedPool"} as const;
 
 /** Each pool stands in the place of a MachineDeployment. Source: Cluster API v1.14.0, core/reconcilers/machinepool. */
-function withPools(load: ClusterLoad, {scenario, catalog}: Context): ClusterLoad {
+function withPools(load: ClusterLoad, {scenario, catalog}: SizingContext): ClusterLoad {
   const {provider, workersIn} = scenario;
   if (workersIn === "machine-deployments") return load;
   const kind = workersIn === "pool-machines" ? "machine-pools" : workersIn;
@@ -216,7 +219,7 @@ export interface PartLoad {
   readonly machines: Value;
 }
 
-export interface Part extends PartLoad {
+export interface FleetShare extends PartLoad {
   readonly id: string;
   readonly region: string;
 }
@@ -261,7 +264,7 @@ function unitCounts(catalog: Catalog, provider: Provider) {
     rows: readonly R[],
     value: (row: R) => Value
   ): PerUnit {
-    const terms = (per: Per) => rows.flatMap((row) => (row.per === per ? [placedAt(row.id, value(row))] : []));
+    const terms = (per: Per) => rows.flatMap((row) => (row.per === per ? [withLocation(row.id, value(row))] : []));
     const sum = (per: Per) => sumValues(`${what} per ${perLabels[per]}`, unit, terms(per));
     return Object.fromEntries(perUnits.map((per) => [per, sum(per)])) as PerUnit;
   }
@@ -291,8 +294,9 @@ export function countIn(
 }
 
 /** The kinds of objects that a provider's clusters have, the same list each time. */
-export const kindsOf = once(({objectKinds}: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] =>
-  objectKinds.filter((row) => row.provider === null || row.provider === provider)
+export const kindsOf = memoize(
+  ({objectKinds}: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] =>
+    objectKinds.filter((row) => row.provider === null || row.provider === provider)
 );
 
 function ownKinds(catalog: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] {
@@ -307,11 +311,11 @@ function cachedKinds(catalog: Pick<Catalog, "objectKinds" | "cachedKinds">, prov
 }
 
 /** Clusters count beside machines: their own objects are written again and again until a control plane is ready. */
-export function toCreate(
+export function creationLoad(
   quantity: {readonly label: string; readonly unit: string},
   id: string,
   {clusters, machines}: PartLoad,
-  {constant}: Context
+  {constant}: SizingContext
 ): Estimate<Value> {
   return figure(quantity.label, quantity.unit)`
     ${constant(`${id}-per-cluster`)} × ${clusters} + ${constant(`${id}-per-machine`)} × ${machines}`;

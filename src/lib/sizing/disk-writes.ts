@@ -1,13 +1,13 @@
 import {greatest, group} from "d3-array";
-import type {BillLineValues, SizedRow} from "../model/bill.js";
+import type {BillLineSpec, BillLineValues} from "../model/bill.js";
 import {rowById} from "../model/rows.js";
 import {smallest, sumValues} from "../model/sums.js";
-import {figure, fromTable, shownNumber, type Value} from "../model/value.js";
-import type {Context} from "./context.js";
+import {figure, fromTable, representativeNumber, type Value} from "../model/value.js";
+import type {SizingContext} from "./context.js";
 import type {DemandValues} from "./demand.js";
 import {controllersAt, metricsAt} from "./limit-use.js";
-import {prometheusParts} from "./node-sizes.js";
-import {platformOf} from "./platform.js";
+import {prometheusShardCount} from "./node-sizes.js";
+import {resolvePlatform} from "./platform.js";
 import {type TargetValues, targetValue} from "./targets.js";
 
 const FILE = "demand/disk-writes.csv";
@@ -19,13 +19,13 @@ export const noWrites: DiskWrites = {iops: null, latencyMs: null};
 
 type Cell = "bytes" | "times" | "kBPerWrite" | "iopsAtLeast" | "writeMs";
 
-function rowOf(id: string, {catalog}: Context) {
+function rowOf(id: string, {catalog}: SizingContext) {
   const row = rowById(catalog.diskWrites, id, FILE);
   return {row, cell: (column: Cell) => fromTable(FILE, row, column)};
 }
 
 /** What a program writes for so many samples a second, or for so many nodes. */
-export function writesFor(id: string, load: Value, context: Context): DiskWrites {
+export function writesFor(id: string, load: Value, context: SizingContext): DiskWrites {
   const {row, cell} = rowOf(id, context);
   const writeMBps = figure(`${row.label}: peak write throughput`, "MB/s")`
     ceil({bytes per sample or node}${cell("bytes")} × {samples/s or nodes}${load}
@@ -36,7 +36,7 @@ export function writesFor(id: string, load: Value, context: Context): DiskWrites
 }
 
 /** The same of etcd, of which the targets say how many writes there are, and how fast each has to be. */
-export function etcdWrites(targets: readonly TargetValues[], context: Context): DiskWrites {
+export function etcdWrites(targets: readonly TargetValues[], context: SizingContext): DiskWrites {
   const iops = targetValue(targets, "iops") ?? null;
   const latencyMs = targetValue(targets, "fsync-p99") ?? null;
   if (iops === null) return {iops, latencyMs};
@@ -56,18 +56,18 @@ function together([first = noWrites, ...others]: readonly DiskWrites[]): DiskWri
   };
 }
 
-export function samplesPerSecond(series: Value, {input}: Context): Value {
+export function samplesPerSecond(series: Value, {input}: SizingContext): Value {
   return figure("Samples per second", "samples/s")`${series} / ${input("scrapeSeconds")}`;
 }
 
 /** What is written on the nodes of a management cluster, by row: by etcd, a Prometheus, and a store of logs. */
 export function disksOf(
-  rows: readonly SizedRow[],
+  rows: readonly BillLineSpec[],
   demand: DemandValues,
   targets: () => readonly TargetValues[],
-  context: Context
-): (row: SizedRow) => DiskWrites {
-  const platform = platformOf(context);
+  context: SizingContext
+): (row: BillLineSpec) => DiskWrites {
+  const platform = resolvePlatform(context);
   const [metrics, workers] = [metricsAt(rows), controllersAt(rows)?.row.role ?? "control-plane"];
   const hasLogs = platform.components.some(({row}) => row.topic === "logs");
   return (row) => {
@@ -86,11 +86,11 @@ export function disksOf(
 }
 
 /** The series of one Prometheus, or of all those on a node that has nothing else. */
-function seriesOn({role, nodes}: SizedRow, demand: DemandValues, context: Context): Value {
+function seriesOn({role, nodes}: BillLineSpec, demand: DemandValues, context: SizingContext): Value {
   const series = demand.series.likely;
   if (role !== "observability")
     return figure("Series per Prometheus shard", "series")`
-      {total series}${series} / {shards}${prometheusParts(demand, false, context)}`;
+      {total series}${series} / {shards}${prometheusShardCount(demand, false, context)}`;
   return figure("Series per Prometheus node", "series")`
     {replicas}${context.rule("prometheus-replicas")} × {total series}${series} / {nodes}${nodes.plan}`;
 }
@@ -105,7 +105,7 @@ const metrics = [
 export function writeTargets(bill: readonly BillLineValues[]): TargetValues[] {
   const lines = bill.filter(({hostsEtcd, iops}) => !hostsEtcd && iops !== null);
   return Array.from(group(lines, ({role}) => role)).flatMap(([role, own]) => {
-    const line = greatest(own, ({iops}) => shownNumber(iops ?? 0)) as BillLineValues;
+    const line = greatest(own, ({iops}) => representativeNumber(iops ?? 0)) as BillLineValues;
     return metrics.flatMap(([metric, key, unit]): TargetValues[] => {
       const value = line[key];
       if (value === null || value === undefined) return [];

@@ -1,17 +1,17 @@
 import {groups, range, sum} from "d3-array";
 import {apportion, regionSeats} from "../model/apportion.js";
-import {once} from "../model/once.js";
-import {choose, figure, fromScenario, shownNumber} from "../model/value.js";
+import {memoize} from "../model/once.js";
+import {branchOn, figure, fromScenario, representativeNumber} from "../model/value.js";
 import type {ClusterClass, Environment, Region} from "../scenario/field-kinds.js";
 import type {Scenario} from "../scenario/fields.js";
 import {sumOfClasses} from "../scenario/parse.js";
 import {formatList} from "../text/format.js";
-import {type Context, contextOf, type PartLoad} from "./context.js";
+import {createSizingContext, type PartLoad, type SizingContext} from "./context.js";
 
 /** Environments that share management clusters, as a fleet of their own. A fleet without environments has the name "". */
 export interface Subfleet {
   readonly name: string;
-  readonly context: Context;
+  readonly context: SizingContext;
 }
 
 /** An environment, or a customer's part of one. */
@@ -32,10 +32,10 @@ export const hasCanary = (scenario: Scenario) =>
   scenario.upgradeFirst === "canary" || (scenario.upgradeFirst === "auto" && areSeparate(scenario));
 
 /** The parts of a fleet that have management clusters of their own, production first; those without a cluster are left out. */
-export const subfleetsOf = (context: Context): Subfleet[] =>
+export const subfleetsOf = (context: SizingContext): Subfleet[] =>
   isSplit(context.scenario) ? split(context) : [{name: "", context}];
 
-const split = once((context: Context): Subfleet[] => {
+const split = memoize((context: SizingContext): Subfleet[] => {
   const {scenario} = context;
   const members = membersOf(scenario);
   const owned = classesOfMembers(members, scenario.classes);
@@ -101,12 +101,15 @@ function loadOfClasses({name, classes}: {name: string; classes: readonly Cluster
 }
 
 /** Each cluster has a machine; the other machines go where the clusters are. */
-function loadsByWeight(owners: readonly {name: string; weight: number}[], {input}: Context): (PartLoad | undefined)[] {
+function loadsByWeight(
+  owners: readonly {name: string; weight: number}[],
+  {input}: SizingContext
+): (PartLoad | undefined)[] {
   const weights = owners.map(({name, weight}) => fromScenario("environments", `Relative size of ${name}`, "", weight));
   const counts = owners.map(({name}, index) =>
     figure(`Workload clusters in ${name}`, "clusters", regionSeats(index, "environment"), input("clusters"), ...weights)
   );
-  const isThere = counts.map((count) => choose((clusters) => clusters > 0, count));
+  const isThere = counts.map((count) => branchOn((clusters) => clusters > 0, count));
   const present = counts.filter((_, index) => isThere[index]);
   const further = figure(
     "Machines beyond the first in each cluster",
@@ -131,14 +134,14 @@ function regionsOf(members: readonly Member[], sizeOf: (member: Member) => numbe
 }
 
 /** The context of a part of the fleet, whose size follows from that of the whole in explanations and draws. */
-function contextFor(load: PartLoad, fields: Partial<Scenario>, {scenario, catalog}: Context): Context {
-  const size = {clusters: shownNumber(load.clusters), machines: shownNumber(load.machines)};
-  const own = contextOf({...scenario, environments: [], customers: "none", ...size, ...fields}, catalog);
+function contextFor(load: PartLoad, fields: Partial<Scenario>, {scenario, catalog}: SizingContext): SizingContext {
+  const size = {clusters: representativeNumber(load.clusters), machines: representativeNumber(load.machines)};
+  const own = createSizingContext({...scenario, environments: [], customers: "none", ...size, ...fields}, catalog);
   return {...own, input: (key) => (key === "clusters" || key === "machines" ? load[key] : own.input(key))};
 }
 
 /** The canary has the fleet's platform and one cluster, no room to grow, and nothing that was chosen or measured for the large ones. */
-export function canaryContext(context: Context): Context {
+export function canaryContext(context: SizingContext): SizingContext {
   const clusters = fromScenario("upgradeFirst", "Workload clusters managed by the canary", "clusters", 1);
   const shared = {etcdNodes: "auto", observabilityNodes: "auto", controllerNodes: "auto", etcdMembers: "auto"} as const;
   const alone = {
@@ -155,8 +158,8 @@ export function canaryContext(context: Context): Context {
 export function contextOfPart(
   id: string,
   {environments}: {readonly environments?: readonly {readonly ids: readonly string[]}[]},
-  context: Context
-): Context {
+  context: SizingContext
+): SizingContext {
   if (id === "canary") return canaryContext(context);
   return (
     (environments && subfleetsOf(context)[environments.findIndex(({ids}) => ids.includes(id))]?.context) ?? context

@@ -1,15 +1,23 @@
 import type {BillRow, Edition, Rung, Tier} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type TierId, tierIds} from "../catalog/vocabulary.js";
-import {BILL, type SizedRow, sizedRow} from "../model/bill.js";
+import {BILL, type BillLineSpec, sizedRow} from "../model/bill.js";
 import type {Range} from "../model/estimates.js";
 import {formula} from "../model/formula.js";
-import {once} from "../model/once.js";
+import {memoize} from "../model/once.js";
 import {rowById} from "../model/rows.js";
 import {ceilingOfRatio, product} from "../model/sums.js";
-import {choose, figure, fromTable, type NumberColumn, numberOf, shownNumber, type Value} from "../model/value.js";
+import {
+  branchOn,
+  figure,
+  fromTable,
+  type NumberColumn,
+  numberOf,
+  representativeNumber,
+  type Value
+} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
-import type {Context, PartLoad} from "./context.js";
+import type {PartLoad, SizingContext} from "./context.js";
 
 const TIERS = "guide/tiers.csv";
 
@@ -26,12 +34,12 @@ export interface FleetTier {
 }
 
 /** The tier of a fleet by clusters and by machines, the larger of the two. Source: S001, Scale Tiers Overview. */
-export const tierOf = once(({catalog, input}: Context): FleetTier => {
+export const tierOf = memoize(({catalog, input}: SizingContext): FleetTier => {
   const [clusters, machines] = [input("clusters"), input("machines")];
-  const byClusters = choose((count) => tierByClusters(count, catalog), clusters);
-  const byMachines = choose((count) => tierByMachines(count, catalog), machines);
+  const byClusters = branchOn((count) => tierByClusters(count, catalog), clusters);
+  const byMachines = branchOn((count) => tierByMachines(count, catalog), machines);
   const tier = larger(byClusters, byMachines);
-  const [some, all] = [shownNumber(clusters), shownNumber(machines)];
+  const [some, all] = [representativeNumber(clusters), representativeNumber(machines)];
   return {
     id: tier.id,
     byClusters: byClusters.id,
@@ -91,7 +99,7 @@ export interface Advice {
 }
 
 /** Up to the large tier the guide has one management cluster. Source: S001, XL and Extreme diagrams. */
-export function guideAdvice(context: Context): Advice | undefined {
+export function guideAdvice(context: SizingContext): Advice | undefined {
   const {id} = tierOf(context);
   if (!isBeyondLarge(id)) return undefined;
   const by = (load: "clusters" | "machines", most: string) =>
@@ -113,7 +121,7 @@ export const isBeyondLarge = (tier: TierId): tier is "xl" | "extreme" => tier ==
 
 const EDITIONS = "guide/editions.csv";
 
-export interface Table {
+export interface GuidePosition {
   readonly tier: Exclude<TierId, "extreme">;
   readonly position: Value;
 }
@@ -122,12 +130,16 @@ export interface Table {
  * The table for one management cluster. Up to large it is the table of the part's own tier; in xl and extreme a part
  * from 167 clusters or 3,333 machines on is sized by the XL regional rows. Source: S001; the two limits in rules.csv.
  */
-export function tableFor({clusters, machines}: PartLoad, fleetTier: TierId, {catalog, rule}: Context): Table {
+export function tableFor(
+  {clusters, machines}: PartLoad,
+  fleetTier: TierId,
+  {catalog, rule}: SizingContext
+): GuidePosition {
   const [fromClusters, fromMachines] = [rule("xl-rows-from-clusters"), rule("xl-rows-from-machines")];
-  const tier = choose((some, all) => tierFor(some, all, catalog), clusters, machines);
+  const tier = branchOn((some, all) => tierFor(some, all, catalog), clusters, machines);
   const isBelow = (some: number, leastClusters: number, all: number, leastMachines: number) =>
     some < leastClusters && all < leastMachines;
-  const small = choose(isBelow, clusters, fromClusters, machines, fromMachines);
+  const small = branchOn(isBelow, clusters, fromClusters, machines, fromMachines);
   if (!isBeyondLarge(tier.id) && (small || !isBeyondLarge(fleetTier)))
     return {tier: tier.id, position: positionIn(tier, clusters, machines)};
   const by = (name: "clusters" | "machines", load: Value, from: Value) =>
@@ -146,9 +158,9 @@ export function tableFor({clusters, machines}: PartLoad, fleetTier: TierId, {cat
   };
 }
 
-export function tablesOf(tables: readonly Table[]): Table["tier"][] {
+export function tablesOf(tables: readonly GuidePosition[]): GuidePosition["tier"][] {
   const used = new Set<TierId>(tables.map(({tier}) => tier));
-  return tierIds.filter((id): id is Table["tier"] => used.has(id));
+  return tierIds.filter((id): id is GuidePosition["tier"] => used.has(id));
 }
 
 export const columns = {
@@ -157,14 +169,14 @@ export const columns = {
   memoryGiB: {name: "memory per node", unit: "GiB"},
   storageGB: {name: "disk per node", unit: "GB"}
 } as const;
-export type Column = keyof typeof columns;
-export const columnIds = Object.keys(columns) as Column[];
+export type SizeDimension = keyof typeof columns;
+export const columnIds = Object.keys(columns) as SizeDimension[];
 
-export function eachColumn<Each>(of: (column: Column) => Each): Readonly<Record<Column, Each>> {
+export function eachColumn<Each>(of: (column: SizeDimension) => Each): Readonly<Record<SizeDimension, Each>> {
   return {nodes: of("nodes"), vcpu: of("vcpu"), memoryGiB: of("memoryGiB"), storageGB: of("storageGB")};
 }
 
-export function guideRows({tier, position}: Table, context: Context): SizedRow[] {
+export function guideRows({tier, position}: GuidePosition, context: SizingContext): BillLineSpec[] {
   const overhead = overheadOf(context);
   const rows = context.catalog.bill.filter(({table}) => table === tier);
   return rows.map((row) => {
@@ -183,7 +195,7 @@ const interpolatedWithOverhead = formula(
 
 /** Reads ranges off a guide row: the bounds are the guide's own, the plan lies between them at the position. */
 export function sizer(row: BillRow, share: Value, isOdd = false, overhead?: Range<Value>) {
-  return (column: Column): Range<Value> => {
+  return (column: SizeDimension): Range<Value> => {
     const {name, unit} = columns[column];
     const label = `${row.component}: ${name}`;
     const [low, high] = [fromTable(BILL, row, `${column}Low`), fromTable(BILL, row, `${column}High`)];
@@ -201,7 +213,7 @@ export function sizer(row: BillRow, share: Value, isOdd = false, overhead?: Rang
 const withOverhead = formula("round({size} × (1 + {overhead percentage} / 100))");
 
 /** The edition's overhead in per cent, or undefined for the baseline. Source: S001; half way between is the plan. */
-function overheadOf({scenario, catalog, rule}: Context): Range<Value> | undefined {
+function overheadOf({scenario, catalog, rule}: SizingContext): Range<Value> | undefined {
   const row = editionRow(scenario.edition, catalog);
   if (!row || row.overheadHigh === 0) return undefined;
   const low = fromTable(EDITIONS, row, "overheadLow");

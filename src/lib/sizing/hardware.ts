@@ -1,54 +1,71 @@
 import type {MakerSize, PlatformUse} from "../catalog/platform-schemas.js";
 import {priceFile} from "../catalog/price-books.js";
 import type {PlatformId, Role} from "../catalog/vocabulary.js";
-import {type SizedRow, totalled} from "../model/bill.js";
+import {type BillLineSpec, withTotals} from "../model/bill.js";
 import {bounds, type Range} from "../model/estimates.js";
 import {formula} from "../model/formula.js";
 import {largest, sum, sumValues} from "../model/sums.js";
-import {always, choose, figure, fromTable, rangeOf, shownNumber, type Term, type Value} from "../model/value.js";
+import {
+  branchOn,
+  figure,
+  fromTable,
+  holdsForAllSamples,
+  type Operand,
+  rangeOf,
+  representativeNumber,
+  type Value
+} from "../model/value.js";
 import {formatList} from "../text/format.js";
-import {type Amount, type AmountKey, amountBy, amountOf, amountUnits, amountWords, eachAmount} from "./amounts.js";
-import type {Context, PartLoad} from "./context.js";
+import {
+  type AmountKey,
+  amountBy,
+  amountUnits,
+  amountWords,
+  eachAmount,
+  mapResources,
+  type Resources
+} from "./amounts.js";
+import type {PartLoad, SizingContext} from "./context.js";
 import type {DemandValues} from "./demand.js";
-import {type Column, columnIds, columns, eachColumn} from "./guide.js";
+import {columnIds, columns, eachColumn, type SizeDimension} from "./guide.js";
 import {
   controllerSizes,
   controlPlaneSizes,
   type Dedicated,
-  dedicatedTiers,
   etcdMembersOf,
   etcdSizes,
   metricsDisk,
   metricsSizes,
+  type NodeSizingInput,
   platformWorkerSizes,
   prometheusSizes,
-  type Site,
   type Sizes,
+  selectDedicatedTiers,
   sharedRequests,
   smallFleetSizes,
   workerSizes
 } from "./node-sizes.js";
-import {type Platform, platformOf, platformRequests, roomForPlatform} from "./platform.js";
+import {type Platform, platformRequests, resolvePlatform, roomForPlatform} from "./platform.js";
 import type {TargetValues} from "./targets.js";
 
 const isAtMost = (less: number, more: number) => less <= more;
 
-type Asked = Pick<SizedRow, "role" | "component" | "hostsEtcd">;
+type Asked = Pick<BillLineSpec, "role" | "component" | "hostsEtcd">;
 
 /**
  * What a management cluster needs by demand alone. What has no nodes of its own stands on the control plane, as kubeadm's
  * etcd does, or on the workers. No row is below what the maker of the platform says of its nodes, or what was measured.
  */
-export function askedRows(
+export function sizeNodeGroupsByDemand(
   demand: DemandValues,
-  context: Context,
-  dedicated: Dedicated = dedicatedTiers(demand, context)
-): SizedRow[] {
+  context: SizingContext,
+  dedicated: Dedicated = selectDedicatedTiers(demand, context)
+): BillLineSpec[] {
   const largest = largestNode(context);
   const members = etcdMembersOf(context);
-  const platform = platformOf(context);
+  const platform = resolvePlatform(context);
   const {label, source} = platform.row;
-  const rowOf = (row: Asked, sizes: (site: Site) => Sizes) =>
+  const rowOf = (row: Asked, sizes: (site: NodeSizingInput) => Sizes) =>
     sizedByDemand({...row, storageClass: "SSD"}, sizes({row, demand, context, largest, dedicated}));
   const onServers = isOnServers(platform, context);
   const hostsEtcd = !dedicated.etcd;
@@ -59,7 +76,7 @@ export function askedRows(
   const everything = {...controlPlane, component: `Control plane, etcd and ${label}`};
   const few = !hasOwnNodes && smallFleetSizes({row: everything, demand, context, largest, dedicated}, platform);
   if (few) return [{...rowOf(everything, () => few), unsharedVcpu: context.rule("node-vcpu-floor")}];
-  const servers = (site: Site) => controlPlaneSizes(site, hostsEtcd ? members : undefined);
+  const servers = (site: NodeSizingInput) => controlPlaneSizes(site, hostsEtcd ? members : undefined);
   const rows = [
     onServers
       ? {...rowOf(controlPlane, (site) => serversForAll(servers(site), site, platform)), source}
@@ -86,26 +103,30 @@ export function askedRows(
  * also hosts another's work carries both: the control plane etcd up to medium, the observability nodes the controllers
  * in small, the platform nodes in XL.
  */
-export function largerRows(rows: readonly SizedRow[], demand: DemandValues, context: Context): SizedRow[] {
+export function raiseGuideRowsToDemand(
+  rows: readonly BillLineSpec[],
+  demand: DemandValues,
+  context: SizingContext
+): BillLineSpec[] {
   const {rule} = context;
   const largest = {vcpu: rule("node-vcpu-cap"), memoryGiB: rule("node-memory-cap")};
   const dedicated = rows.some(({role}) => role === "controllers");
-  const platform = platformOf(context);
+  const platform = resolvePlatform(context);
   const hasServers = isOnServers(platform, context);
   const hasWorkers = isSizedByMaker(platform, "platform", context);
   const platformRoom = hasWorkers ? undefined : roomForPlatform(demand, context);
-  const runsControllers = ({role}: SizedRow) =>
+  const runsControllers = ({role}: BillLineSpec) =>
     role === "controllers" || (!dedicated && role !== "control-plane" && role !== "etcd");
-  const asked = (row: SizedRow) => {
+  const asked = (row: BillLineSpec) => {
     const site = {row, demand, context, platformRoom, largest, shared: row.nodes.low};
     const own = sizesAt(site, row.nodes, !dedicated);
-    if (hasServers && row.role === "control-plane") return asMakerSays(own, site, platform, null);
+    if (hasServers && row.role === "control-plane") return applyVendorSizing(own, site, platform, null);
     return hasWorkers && runsControllers(row) ? makersWorkers(own, site, platform) : own;
   };
   return rows.map((row) => largerRow(row, sizedByDemand(row, asked(row))));
 }
 
-function sizesAt(site: Site, guideNodes: Term, observabilityRunsControllers: boolean): Sizes {
+function sizesAt(site: NodeSizingInput, guideNodes: Operand, observabilityRunsControllers: boolean): Sizes {
   const {role} = site.row;
   if (role === "etcd") return etcdSizes(site, guideNodes);
   if (role === "control-plane") return controlPlaneSizes(site);
@@ -113,28 +134,30 @@ function sizesAt(site: Site, guideNodes: Term, observabilityRunsControllers: boo
   return metricsSizes(site, role === "platform" || observabilityRunsControllers);
 }
 
-function sizedByDemand(row: Site["row"] & Pick<SizedRow, "storageClass">, sizes: Sizes): SizedRow {
+function sizedByDemand(row: NodeSizingInput["row"] & Pick<BillLineSpec, "storageClass">, sizes: Sizes): BillLineSpec {
   const ranges = eachColumn((column): Range<Value> => {
     const {low, plan, high} = rangeOf(sizes[column]);
     // more of it may mean more nodes, which are then smaller: they are planned no smaller
     const atLeast = (before: Value, value: Value) =>
-      always(isAtMost, before, value)
+      holdsForAllSamples(isAtMost, before, value)
         ? value
         : figure(`${row.component}: ${columns[column].name}`, columns[column].unit, largest, before, value);
     // disks are divided over the nodes: fewer of them at the low end have larger ones, which say nothing of the plan's
-    const isDivided = column === "storageGB" && !always(isAtMost, low, plan);
+    const isDivided = column === "storageGB" && !holdsForAllSamples(isAtMost, low, plan);
     const likely = isDivided ? plan : atLeast(low, plan);
     return {low: isDivided ? plan : low, plan: likely, high: atLeast(likely, high)};
   });
-  return totalled({...row, basis: "demand", source: "headroom"}, ranges, ranges.nodes);
+  return withTotals({...row, basis: "demand", source: "headroom"}, ranges, ranges.nodes);
 }
 
 /** The larger of both, figure by figure and bound by bound; a bound is never below the one before. */
-export function largerRow(guide: SizedRow, demand: SizedRow): SizedRow {
-  const isEnough = (column: Column, bound: keyof Range) =>
-    always(isAtMost, demand[column][bound], guide[column][bound]);
+export function largerRow(guide: BillLineSpec, demand: BillLineSpec): BillLineSpec {
+  const isEnough = (column: SizeDimension, bound: keyof Range) =>
+    holdsForAllSamples(isAtMost, demand[column][bound], guide[column][bound]);
   if (columnIds.every((column) => bounds.every((bound) => isEnough(column, bound)))) return guide;
-  const byDemand = columnIds.some((column) => shownNumber(demand[column].plan) > shownNumber(guide[column].plan));
+  const byDemand = columnIds.some(
+    (column) => representativeNumber(demand[column].plan) > representativeNumber(guide[column].plan)
+  );
   const ranges = eachColumn((column): Range<Value> => {
     const label = `${guide.component}: ${columns[column].name}`;
     const most = (bound: keyof Range, ...before: Value[]) =>
@@ -144,25 +167,25 @@ export function largerRow(guide: SizedRow, demand: SizedRow): SizedRow {
     return {low, plan, high: most("high", plan)};
   });
   const {basis, source} = byDemand ? demand : guide;
-  return {...totalled(guide, ranges, ranges.nodes), basis, source};
+  return {...withTotals(guide, ranges, ranges.nodes), basis, source};
 }
 
 /** Nodes of a management cluster that renew leases and have series of their own, as demand asks for them. */
-export function ownNodes(context: Context): Value {
+export function managementNodeCount(context: SizingContext): Value {
   const {rule} = context;
   return sumValues("Management nodes", "nodes", [etcdMembersOf(context), rule("controller-nodes")]);
 }
 
 /** The largest machine that money buys: of the price book's families, or on the largest host of one's own. */
-export function largestNode({scenario, catalog, rule}: Context): Amount {
+export function largestNode({scenario, catalog, rule}: SizingContext): Resources {
   const {priceBook} = scenario;
   if (priceBook === "onprem") return {vcpu: rule("largest-vcpu-onprem"), memoryGiB: rule("largest-memory-onprem")};
   const largest = catalog.largestInstances[priceBook];
-  return amountOf((column) => fromTable(priceFile(priceBook, "shapes"), largest, column));
+  return mapResources((column) => fromTable(priceFile(priceBook, "shapes"), largest, column));
 }
 
 /** The targets with the IOPS that follow from etcd's writes, where those are more than what is published. */
-export function targetsByDemand(targets: readonly TargetValues[], demand: DemandValues, {rule}: Context) {
+export function targetsByDemand(targets: readonly TargetValues[], demand: DemandValues, {rule}: SizingContext) {
   return targets.map((target) => {
     if (target.metric !== "iops" || typeof target.value === "string") return target;
     const value = figure("etcd disk IOPS", "IOPS")`
@@ -178,18 +201,19 @@ export function targetsByDemand(targets: readonly TargetValues[], demand: Demand
 const SIZES = "platform/sizes.csv";
 const USE = "platform/use.csv";
 
-export function isSizedByMaker({row}: Platform, role: Role, {catalog}: Context): boolean {
+export function isSizedByMaker({row}: Platform, role: Role, {catalog}: SizingContext): boolean {
   return row.sizedBy === "sizes" && catalog.makerSizes.some((size) => size.platform === row.id && size.role === role);
 }
 
 /** The size that a maker publishes for so many clusters and machines; beyond the largest, as much more in proportion. */
-export function makerSizes(id: PlatformId, {clusters, machines}: PartLoad, context: Context): Sizes<Value> {
+export function vendorSizes(id: PlatformId, {clusters, machines}: PartLoad, context: SizingContext): Sizes<Value> {
   const {catalog} = context;
-  const row = choose((count, nodes) => sizeFor(id, count, nodes, catalog.makerSizes), clusters, machines);
+  const row = branchOn((count, nodes) => sizeFor(id, count, nodes, catalog.makerSizes), clusters, machines);
   const cell = (column: "nodes" | "vcpu" | "memoryGiB" | "storageGB" | "clustersTo" | "machinesTo") =>
     fromTable(SIZES, row, column);
   const [clustersTo, machinesTo] = [cell("clustersTo"), cell("machinesTo")];
-  const isWithin = always(isAtMost, clusters, clustersTo) && always(isAtMost, machines, machinesTo);
+  const isWithin =
+    holdsForAllSamples(isAtMost, clusters, clustersTo) && holdsForAllSamples(isAtMost, machines, machinesTo);
   const size = (column: AmountKey) =>
     isWithin
       ? cell(column)
@@ -199,8 +223,8 @@ export function makerSizes(id: PlatformId, {clusters, machines}: PartLoad, conte
   return {nodes: cell("nodes"), vcpu: size("vcpu"), memoryGiB: size("memoryGiB"), storageGB: cell("storageGB")};
 }
 
-export function makersUse(id: PlatformId, load: PartLoad, context: Context): Amount {
-  const size = makerSizes(id, load, context);
+export function makersUse(id: PlatformId, load: PartLoad, context: SizingContext): Resources {
+  const size = vendorSizes(id, load, context);
   const used = formula("{utilization}% × {nodes} × {node size}");
   return amountBy<Value>(
     "Platform usage at the vendor's sizing",
@@ -219,10 +243,14 @@ function sizeFor(id: PlatformId, clusters: number, machines: number, sizes: read
 }
 
 /** What all nodes use of a platform that was measured, between two measured points and along the last two beyond them. */
-export function measuredUse(id: PlatformId, {clusters}: Pick<PartLoad, "clusters">, {catalog}: Context): Amount {
+export function measuredUse(
+  id: PlatformId,
+  {clusters}: Pick<PartLoad, "clusters">,
+  {catalog}: SizingContext
+): Resources {
   const points = catalog.platformUse.filter(({platform}) => platform === id);
   const endFor = (count: number) => points.findIndex((point, index) => index > 0 && count <= point.clusters);
-  const end = choose(endFor, clusters);
+  const end = branchOn(endFor, clusters);
   const [from, to] = points.slice(end < 0 ? -2 : end - 1);
   if (!from || !to) throw new Error(`${USE}: at least two rows are required`);
   return eachAmount("Platform usage", (of, key) => {
@@ -235,7 +263,7 @@ export function measuredUse(id: PlatformId, {clusters}: Pick<PartLoad, "clusters
 }
 
 /** Whether a platform has nodes of its own kind that carry everything, the control plane with it. */
-function isOnServers(platform: Platform, context: Context): boolean {
+function isOnServers(platform: Platform, context: SizingContext): boolean {
   return platform.row.sizedBy === "use" || isSizedByMaker(platform, "control-plane", context);
 }
 
@@ -243,12 +271,17 @@ function isOnServers(platform: Platform, context: Context): boolean {
  * Nodes as a maker sizes them, or for what was measured, with one node lost; never below what demand asks for.
  * `others` are requests that the maker's figures do not contain.
  */
-function asMakerSays(own: Sizes, site: Site, {row}: Platform, others: Amount<Term> | null): Sizes {
+function applyVendorSizing(
+  own: Sizes,
+  site: NodeSizingInput,
+  {row}: Platform,
+  others: Resources<Operand> | null
+): Sizes {
   const {demand, context, largest: most} = site;
   const {component} = site.row;
   const free = context.input("headroomPercent");
   const size = (key: AmountKey, what: string) => figure(`${component}: ${amountWords[key]}${what}`, amountUnits[key]);
-  const raised = (key: AmountKey, asked: Term) => size(key, ", capped at the largest node size")`
+  const raised = (key: AmountKey, asked: Operand) => size(key, ", capped at the largest node size")`
     min(${size(key, " including the platform")`max(${own[key]}, ${asked})`}, ${most[key]})`;
   if (row.sizedBy === "use") {
     const use = measuredUse(row.id, demand, context);
@@ -257,9 +290,9 @@ function asMakerSays(own: Sizes, site: Site, {row}: Platform, others: Amount<Ter
       return size(key, " required per node")`
         ceil({total usage}${all} / (({nodes}${own.nodes} − 1) × (1 − {headroom}${free}%)))`;
     };
-    return {...own, ...amountOf((key) => raised(key, forUse(key)))};
+    return {...own, ...mapResources((key) => raised(key, forUse(key)))};
   }
-  const maker = makerSizes(row.id, demand, context);
+  const maker = vendorSizes(row.id, demand, context);
   const used = others && makersUse(row.id, demand, context);
   // larger where the other requests do not fit into what the platform leaves
   const withOthers = (key: AmountKey) =>
@@ -269,22 +302,22 @@ function asMakerSays(own: Sizes, site: Site, {row}: Platform, others: Amount<Ter
         / ({nodes}${maker.nodes} × (1 − {headroom}${free}%))))`
       : maker[key];
   return {
-    ...amountOf((key) => raised(key, withOthers(key))),
+    ...mapResources((key) => raised(key, withOthers(key))),
     nodes: figure(`${component}: nodes`, "nodes")`max(${own.nodes}, ${maker.nodes})`,
     storageGB: figure(`${component}: disk`, "GB")`max(${own.storageGB}, ${maker.storageGB})`
   };
 }
 
-function serversForAll(own: Sizes, site: Site, platform: Platform): Sizes {
+function serversForAll(own: Sizes, site: NodeSizingInput, platform: Platform): Sizes {
   const {demand, context} = site;
   const {component} = site.row;
   const all = [platformRequests(platform, demand, context), ...sharedRequests(site, platform)];
-  const sizes = asMakerSays(own, site, platform, amountBy<Term>("Non-platform pod requests", sum, ...all));
+  const sizes = applyVendorSizing(own, site, platform, amountBy<Operand>("Non-platform pod requests", sum, ...all));
   const disk = figure(`${component}: disk including metrics`, "GB");
   return {...sizes, storageGB: disk`max(${sizes.storageGB}, ${metricsDisk(site)})`};
 }
 
-function makersWorkers(own: Sizes, site: Site, platform: Platform): Sizes {
+function makersWorkers(own: Sizes, site: NodeSizingInput, platform: Platform): Sizes {
   const hasMore = platform.components.length > 0;
-  return asMakerSays(own, site, platform, hasMore ? platformRequests(platform, site.demand, site.context) : null);
+  return applyVendorSizing(own, site, platform, hasMore ? platformRequests(platform, site.demand, site.context) : null);
 }

@@ -1,16 +1,16 @@
 import type {HostedRow} from "../catalog/demand-schemas.js";
 import {factsOf} from "../catalog/vocabulary.js";
-import {type SizedRow, totalled} from "../model/bill.js";
+import {type BillLineSpec, withTotals} from "../model/bill.js";
 import {type Bound, eachBound, fixedRange} from "../model/estimates.js";
-import {formula, formulaOf, inGroups} from "../model/formula.js";
+import {formula, inGroups, variadicFormula} from "../model/formula.js";
 import {largest, productOf, smallest, sumOfProducts} from "../model/sums.js";
 import {figure, fromScenario, fromTable, numberOf, type Value} from "../model/value.js";
-import {type Context, clustersOfClasses, type PartLoad} from "./context.js";
+import {clustersOfClasses, type PartLoad, type SizingContext} from "./context.js";
 
 const HOSTED = "demand/hosted-control-planes.csv";
 
 /** Clusters whose control planes run as pods on their management cluster; null where there are none. */
-export function hostedClusters({clusters}: Pick<PartLoad, "clusters">, context: Context): Value | null {
+export function hostedClusters({clusters}: Pick<PartLoad, "clusters">, context: SizingContext): Value | null {
   const {scenario} = context;
   const {classes, hostedControlPlanes, controlPlaneMachines} = scenario;
   if (hostedControlPlanes === "managed") return null;
@@ -30,21 +30,21 @@ const labels = {
   nodeVolumes: ["Attachable volumes per node", "volumes"]
 } as const;
 
-export function eachOf(figure: Exclude<keyof typeof labels, "nodeVolumes">, context: Context): Value {
+export function eachOf(figure: Exclude<keyof typeof labels, "nodeVolumes">, context: SizingContext): Value {
   return ownFigure(figure, context) ?? fromTable(HOSTED, flavourOf(context), figure);
 }
 
-function ownFigure(figure: keyof typeof labels, {scenario}: Context): Value | undefined {
+function ownFigure(figure: keyof typeof labels, {scenario}: SizingContext): Value | undefined {
   const own = scenario.hostedFigures[figure];
   const [label, unit] = labels[figure];
   return own === undefined ? undefined : fromScenario("hostedFigures", label, unit, own);
 }
 
-function sizesOf({scenario, catalog}: Pick<Context, "scenario" | "catalog">): readonly HostedRow[] {
+function sizesOf({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): readonly HostedRow[] {
   return catalog.hostedFlavours.filter(({flavour}) => flavour === scenario.hostedControlPlanes);
 }
 
-export function flavourOf(context: Pick<Context, "scenario" | "catalog">): HostedRow {
+export function flavourOf(context: Pick<SizingContext, "scenario" | "catalog">): HostedRow {
   const [first] = sizesOf(context);
   if (!first) throw new Error(`${HOSTED}: no row for ${context.scenario.hostedControlPlanes}`);
   return first;
@@ -61,7 +61,7 @@ const hostedColumns = {
  * that this one ends with. Between two sizes it grows with the workers: a fleet of such an average has clusters of both,
  * and never asks for less when the same workers are spread over more clusters.
  */
-const inSizes = formulaOf((clusters = "", workers = "", first = "", ...larger) => {
+const inSizes = variadicFormula((clusters = "", workers = "", first = "", ...larger) => {
   const inSize = (size = "", passed = "", bound = "") =>
     `min(${clusters} × ${size}, ${workers} × ${passed} / ${bound})`;
   const others = inGroups(3, larger, inSize);
@@ -70,7 +70,13 @@ const inSizes = formulaOf((clusters = "", workers = "", first = "", ...larger) =
 
 type Request = keyof typeof hostedColumns;
 
-function requestsOf(what: Request, bound: Bound, hosted: Value, {clusters, machines}: PartLoad, context: Context) {
+function requestsOf(
+  what: Request,
+  bound: Bound,
+  hosted: Value,
+  {clusters, machines}: PartLoad,
+  context: SizingContext
+) {
   const {scenario} = context;
   const [, unit] = labels[what];
   const label = `Hosted control plane ${what === "cores" ? "CPU" : "memory"} requests`;
@@ -97,7 +103,7 @@ function requestsOf(what: Request, bound: Bound, hosted: Value, {clusters, machi
   return figure(label, unit, inSizes, hosted, machines, cell(flavourOf(context)), ...larger);
 }
 
-function sizeFor(workers: number, context: Pick<Context, "scenario" | "catalog">): HostedRow {
+function sizeFor(workers: number, context: Pick<SizingContext, "scenario" | "catalog">): HostedRow {
   return sizesOf(context).find(({workersTo}) => workersTo === null || workers <= workersTo) ?? flavourOf(context);
 }
 
@@ -105,7 +111,7 @@ function sizeFor(workers: number, context: Pick<Context, "scenario" | "catalog">
  * The size by its maker where all clusters have the average number of workers, if the plan, which takes them for a mix
  * of two sizes, has markedly less.
  */
-export function sizeIfAlike(context: Pick<Context, "scenario" | "catalog">): HostedRow | undefined {
+export function sizeIfAlike(context: Pick<SizingContext, "scenario" | "catalog">): HostedRow | undefined {
   const {clusters, machines, classes, hostedFigures} = context.scenario;
   const workers = machines / clusters;
   const size = sizeFor(workers, context);
@@ -116,7 +122,7 @@ export function sizeIfAlike(context: Pick<Context, "scenario" | "catalog">): Hos
 }
 
 /** A node, and the volumes that it attaches where that is known. It is no larger than their control planes fill. */
-function nodeOf(context: Context) {
+function nodeOf(context: SizingContext) {
   const {rule, catalog, scenario} = context;
   const row = catalog.rolloutConstants.find(({id}) => id === `node-volumes-${scenario.provider}`);
   const volumes = ownFigure("nodeVolumes", context) ?? (row && fromTable("rollout/constants.csv", row, "likely"));
@@ -138,11 +144,11 @@ function nodeOf(context: Context) {
 /** While versions change, new pods start before the old ones end: in the room that is kept free, where that is enough. */
 const nodesFilled = formula("{total} / (max(1, {node capacity})[ × min({target utilization}%, 1 / (1 + {surge}))])");
 
-export const hostedPods = (clusters: Value, context: Context) =>
+export const hostedPods = (clusters: Value, context: SizingContext) =>
   figure("Hosted control plane pods", "pods", productOf, clusters, eachOf("pods", context));
 
 /** What hosted control planes take of their nodes, pods first, and how many nodes each of that fills. */
-export function hostedLoads(load: PartLoad, context: Context, bound: Bound = "plan", areAllUpgraded = false) {
+export function hostedLoads(load: PartLoad, context: SizingContext, bound: Bound = "plan", areAllUpgraded = false) {
   const clusters = hostedClusters(load, context);
   if (clusters === null) return [];
   const [{rule, scenario}, node] = [context, nodeOf(context)];
@@ -179,7 +185,7 @@ export function hostedNodes(loads: ReturnType<typeof hostedLoads>): Value {
   return figure(`${component}: nodes`, "nodes")`ceil({required nodes}${filled}) + 1`;
 }
 
-export function hostedRow(load: PartLoad, context: Context): SizedRow | null {
+export function hostedRow(load: PartLoad, context: SizingContext): BillLineSpec | null {
   if (hostedClusters(load, context) === null) return null;
   const nodes = eachBound((bound) => hostedNodes(hostedLoads(load, context, bound)));
   const {vcpu, memoryGiB, controlPlanes} = nodeOf(context);
@@ -187,10 +193,10 @@ export function hostedRow(load: PartLoad, context: Context): SizedRow | null {
     + ceil({control planes}${controlPlanes} × {disk per control plane}${eachOf("storageGB", context)})`;
   const sizes = {nodes, vcpu: fixedRange(vcpu), memoryGiB: fixedRange(memoryGiB), storageGB: fixedRange(disk)};
   const what = {role: "hosted-control-planes", component, hostsEtcd: false, storageClass: "SSD"} as const;
-  return totalled({...what, basis: "demand", source: flavourOf(context).source}, sizes, nodes);
+  return withTotals({...what, basis: "demand", source: flavourOf(context).source}, sizes, nodes);
 }
 
-export function hostedObjects(clusters: Value, context: Context) {
+export function hostedObjects(clusters: Value, context: SizingContext) {
   const objects = figure("Hosted control plane objects", "objects")`
     {pods}${hostedPods(clusters, context)} × {objects per pod}${context.rule("hosted-objects-per-pod")}`;
   const megabytes = figure("Size of hosted control plane objects", "MB")`

@@ -1,14 +1,23 @@
 import type {Role} from "../catalog/vocabulary.js";
 import {apportion} from "../model/apportion.js";
-import {BILL, type BillLineValues, type SizedRow, sizedRow, totalled} from "../model/bill.js";
+import {BILL, type BillLineSpec, type BillLineValues, sizedRow, withTotals} from "../model/bill.js";
 import type {Range} from "../model/estimates.js";
-import {formula, type Rule} from "../model/formula.js";
+import {type Formula, formula} from "../model/formula.js";
 import {rowById} from "../model/rows.js";
 import {smallest} from "../model/sums.js";
-import {choose, figure, fromScenario, fromTable, numberOf, rangeOf, type Term, type Value} from "../model/value.js";
+import {
+  branchOn,
+  figure,
+  fromScenario,
+  fromTable,
+  numberOf,
+  type Operand,
+  rangeOf,
+  type Value
+} from "../model/value.js";
 import {GLOBAL} from "../scenario/parse.js";
-import {type Amount, amountBy} from "./amounts.js";
-import type {Context, Part} from "./context.js";
+import {amountBy, type Resources} from "./amounts.js";
+import type {FleetShare, SizingContext} from "./context.js";
 import type {FleetDemand} from "./demand.js";
 import {noWrites, samplesPerSecond, writesFor} from "./disk-writes.js";
 import {columns, eachColumn, interpolated, isBeyondLarge, positionIn, sizer, tierNamed, tierOf} from "./guide.js";
@@ -17,7 +26,7 @@ import {machinesFilled, machinesFor, roundedUp, smallestNodes} from "./node-size
 
 export interface Fleet {
   readonly management: Placement;
-  readonly parts: readonly Part[];
+  readonly parts: readonly FleetShare[];
   readonly demand: () => FleetDemand;
 }
 
@@ -26,13 +35,13 @@ export function layerOf({bill}: {readonly bill: readonly {readonly role: Role}[]
   return has("federation-controller") ? "hierarchical" : has("fleet-control-plane") ? "fleet" : "none";
 }
 
-const isAlone = ({clusters}: Placement) => choose((count) => count < 2, clusters);
+const isAlone = ({clusters}: Placement) => branchOn((count) => count < 2, clusters);
 
 /**
  * A fleet controller wherever there are several management clusters, and beyond the large tier federated observability.
  * Source: S001, Fleet Controller, Federated Observability and Extreme tables.
  */
-export function guideLayers({management, parts}: Fleet, context: Context): BillLineValues[] {
+export function guideLayers({management, parts}: Fleet, context: SizingContext): BillLineValues[] {
   if (isAlone(management)) return [];
   const {catalog, input} = context;
   const isFederated = isBeyondLarge(tierOf(context).id);
@@ -70,7 +79,7 @@ interface Place {
   readonly managementCluster?: string | null;
 }
 
-function lineMaker(position: Value, context: Context) {
+function lineMaker(position: Value, context: SizingContext) {
   return (rowId: string, place: Place, each?: Value): BillLineValues => {
     const row = rowById(context.catalog.bill, rowId, BILL);
     const sizes = eachColumn(sizer(row, position));
@@ -80,7 +89,11 @@ function lineMaker(position: Value, context: Context) {
   };
 }
 
-function lineAt(place: Place, instances: Term | undefined, row: (count?: Range<Value>) => SizedRow): BillLineValues {
+function lineAt(
+  place: Place,
+  instances: Operand | undefined,
+  row: (count?: Range<Value>) => BillLineSpec
+): BillLineValues {
   const {id, region, managementCluster = null} = place;
   const count = instances === undefined ? undefined : rangeOf(instances);
   const counted = {...(count && {instances: count.plan}), ...row(count)};
@@ -103,7 +116,7 @@ function hubPlaces({regions}: Placement, hubs: Value): Place[] {
 }
 
 /** Hubs: at least three, one for each region, never more than management clusters. Source: S001, Extreme table. */
-function hubsOf({regions, clusters}: Placement, context: Context): Value {
+function hubsOf({regions, clusters}: Placement, context: SizingContext): Value {
   const {rule} = context;
   const count = fromScenario("regions", "Number of regions", "regions", regions.length);
   const wanted = figure("Recommended hubs", "hubs")`max(${rule("hubs-at-least")}, ${count})`;
@@ -117,12 +130,12 @@ const interpolatedScaled = formula(
 );
 
 /** Object storage by position; the hierarchical layer lets it grow with the clusters beyond those the row covers. */
-function objectStorage(position: Value, context: Context, clusters?: Value): BillLineValues {
+function objectStorage(position: Value, context: SizingContext, clusters?: Value): BillLineValues {
   const {catalog, rule} = context;
   const row = rowById(catalog.bill, "federated/object-storage", BILL);
   const low = fromTable(BILL, row, "objectTBLow");
   const high = fromTable(BILL, row, "objectTBHigh");
-  const size = (by: Rule, ...terms: Value[]) => figure(row.component, "TB", by, ...terms);
+  const size = (by: Formula, ...terms: Value[]) => figure(row.component, "TB", by, ...terms);
   const line = lineMaker(position, context)(row.id, {id: "object-storage", region: GLOBAL});
   if (clusters === undefined) return {...line, objectTB: {low, plan: size(interpolated, position, low, high), high}};
   const covered = rule("object-storage-clusters");
@@ -149,17 +162,17 @@ const controlPlanes: readonly Role[] = ["fleet-control-plane", "federation-contr
 /** The size of each node, and how many there are; without nodes it is a workload on others, counted by itself. */
 interface Unit {
   readonly nodes?: Value;
-  readonly instances?: Term;
-  readonly vcpu: Term;
-  readonly memoryGiB: Term;
-  readonly storageGB: Term;
+  readonly instances?: Operand;
+  readonly vcpu: Operand;
+  readonly memoryGiB: Operand;
+  readonly storageGB: Operand;
 }
 
 /**
  * By demand there are nodes for the fleet's own controllers. Under a global layer each hub has a Thanos of its own,
  * where metrics are collected; the Prometheus of a management cluster stands on its platform workers.
  */
-export function askedLayers({management, demand}: Fleet, context: Context): BillLineValues[] {
+export function fleetControlLines({management, demand}: Fleet, context: SizingContext): BillLineValues[] {
   const {rule, scenario} = context;
   const isGlobal = management.layout === "hierarchical";
   if (!(isGlobal || scenario.fleetController) || isAlone(management)) return [];
@@ -175,7 +188,7 @@ export function askedLayers({management, demand}: Fleet, context: Context): Bill
 }
 
 /** Thanos and its object storage, for the metrics of all clusters in one place: by series, samples and retention. */
-export function storedMetrics({demand}: Fleet, context: Context): BillLineValues[] {
+export function thanosLines({demand}: Fleet, context: SizingContext): BillLineValues[] {
   if (!context.scenario.centraliseMetrics) return [];
   const [{rule}, fleet] = [context, demand()];
   const one = fromScenario("centraliseMetrics", "One shared instance", "instances", 1);
@@ -211,7 +224,7 @@ export function storedMetrics({demand}: Fleet, context: Context): BillLineValues
 }
 
 /** Queries or stores of Thanos, each with its share of the series, which two of them have, and what it takes itself. */
-function thanosInstances({series}: FleetDemand, context: Context) {
+function thanosInstances({series}: FleetDemand, context: SizingContext) {
   const {rule} = context;
   const copies = rule("thanos-instances");
   const most = figure("Max. series per Thanos instance on a small node", "series")`
@@ -230,13 +243,13 @@ function thanosInstances({series}: FleetDemand, context: Context) {
 }
 
 /** Two compactors on the same blocks would destroy them: there is one, as large as it has to be. */
-function compactorSize({series}: FleetDemand, context: Context) {
+function compactorSize({series}: FleetDemand, context: SizingContext) {
   const size = thanosSize(series, context);
   const most = {vcpu: context.rule("node-vcpu-cap"), memoryGiB: context.rule("node-memory-cap")};
-  return amountBy<Term>("Thanos Compactor", smallest, size, most);
+  return amountBy<Operand>("Thanos Compactor", smallest, size, most);
 }
 
-function thanosSize(series: Term, {rule}: Context, hubs: readonly Value[] = []): Amount<Term> {
+function thanosSize(series: Operand, {rule}: SizingContext, hubs: readonly Value[] = []): Resources<Operand> {
   const [cores, each] = [rule("thanos-vcpu"), rule("thanos-series-per-vcpu")];
   const memory = [rule("thanos-memory"), rule("thanos-memory-per-million-series")];
   return {
@@ -253,7 +266,7 @@ function none(unit: string): Value {
   return fromScenario("layout", "None required", unit, 0);
 }
 
-function hubLines(management: Placement, {series}: FleetDemand, context: Context): BillLineValues[] {
+function hubLines(management: Placement, {series}: FleetDemand, context: SizingContext): BillLineValues[] {
   const hubs = hubsOf(management, context);
   const unit = {...thanosSize(series, context, [hubs]), storageGB: context.rule("node-storage-floor")};
   const named = {role: "regional-observability", component: "Regional observability"} as const;
@@ -271,5 +284,5 @@ function lineOf(
   const sizes = eachColumn((column) => rangeOf(unit[column] ?? none(columns[column].unit)));
   const hostsEtcd = controlPlanes.includes(role);
   const row = {role, component, hostsEtcd, storageClass: "SSD", basis: "demand", source: "headroom"} as const;
-  return lineAt({id, region}, instances, (count = sizes.nodes) => totalled(row, sizes, count));
+  return lineAt({id, region}, instances, (count = sizes.nodes) => withTotals(row, sizes, count));
 }

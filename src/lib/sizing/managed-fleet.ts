@@ -1,32 +1,34 @@
 import {greatestIndex, leastIndex, sum} from "d3-array";
 import {sumOver, sumValues} from "../model/sums.js";
-import {lazy, numberOf, placedAt} from "../model/value.js";
+import {lazy, numberOf, withLocation} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
-import {type SizedPart, sizeParts} from "./cluster-sizes.js";
-import type {Context} from "./context.js";
+import {type SizedManagementCluster, sizeManagementClusters} from "./cluster-sizes.js";
+import type {SizingContext} from "./context.js";
 import {demandAt} from "./demand.js";
 import {canaryContext, hasCanary, isSplit, type Subfleet, subfleetsOf} from "./environments.js";
 import {tablesOf} from "./guide.js";
-import {type ManagedRegion, type Management, manage, partsOf} from "./management.js";
-import {type Managed, settled, withFields} from "./management-clusters.js";
+import {type ManagedRegion, type Management, placeManagementClusters, splitFleet} from "./management.js";
+import {type SizedSubfleet, solveClusterCount, withFields} from "./management-clusters.js";
 
-export interface ManagedFleet extends Omit<Managed, "management"> {
+export interface ManagedFleet extends Omit<SizedSubfleet, "management"> {
   readonly management: Management;
   /** Each part of the fleet that has management clusters of its own; without environments the whole. */
-  readonly subfleets: readonly Managed[];
-  readonly canary: SizedPart | undefined;
+  readonly subfleets: readonly SizedSubfleet[];
+  readonly canary: SizedManagementCluster | undefined;
 }
 
 /** The management clusters of a fleet: for each environment as many as it takes, and the canary beside the first. */
-export function managedFleet(context: Context): ManagedFleet {
+export function managedFleet(context: SizingContext): ManagedFleet {
   const {scenario} = context;
   const named = subfleetsOf(context);
-  const subfleets = isSplit(scenario) ? settledEach(named, scenario) : [settled(context)];
-  const {management, parts, sized} = isSplit(scenario) ? joined(subfleets, named, scenario) : (subfleets[0] as Managed);
+  const subfleets = isSplit(scenario) ? settledEach(named, scenario) : [solveClusterCount(context)];
+  const {management, parts, sized} = isSplit(scenario)
+    ? joined(subfleets, named, scenario)
+    : (subfleets[0] as SizedSubfleet);
   if (!hasCanary(scenario)) return {management, parts, sized, context, subfleets, canary: undefined};
   const [own, region] = [canaryContext(context), parts[0]?.region ?? ""];
   const part = {id: "canary", region, clusters: own.input("clusters"), machines: own.input("machines")};
-  const [canary] = sizeParts([part], manage(own), own);
+  const [canary] = sizeManagementClusters([part], placeManagementClusters(own), own);
   return {management: {...management, canary: region}, parts, sized, context, subfleets, canary};
 }
 
@@ -34,13 +36,13 @@ export function managedFleet(context: Context): ManagedFleet {
  * A number that is set is that of all environments together, of which each has one at least. They start from what they ask
  * for; one more goes where each manages most, and one less where that leaves each the least.
  */
-function settledEach(subfleets: readonly Subfleet[], {managementClusters: set, layout}: Scenario): Managed[] {
-  const asked = subfleets.map(({context}) => settled(context));
+function settledEach(subfleets: readonly Subfleet[], {managementClusters: set, layout}: Scenario): SizedSubfleet[] {
+  const asked = subfleets.map(({context}) => solveClusterCount(context));
   if (set === "auto" || layout === "single" || layout === "sharded") return asked;
-  const countsOf = (all: readonly Managed[]) => all.map(({management}) => numberOf(management.clusters));
+  const countsOf = (all: readonly SizedSubfleet[]) => all.map(({management}) => numberOf(management.clusters));
   const isTooMany = layout !== "auto" && sum(countsOf(asked)) > set;
   const counts = countsOf(
-    isTooMany ? subfleets.map(({context}) => settled(withFields(context, {layout: "auto"}))) : asked
+    isTooMany ? subfleets.map(({context}) => solveClusterCount(withFields(context, {layout: "auto"}))) : asked
   );
   const loadsWith = (more: number) =>
     subfleets.map(({context}, index) => context.scenario.clusters / ((counts[index] ?? 1) + more));
@@ -50,14 +52,18 @@ function settledEach(subfleets: readonly Subfleet[], {managementClusters: set, l
   while (sum(counts) > Math.max(set, counts.length)) change(leastIndex(loadsWith(-1)), -1);
   return subfleets.map(({context}, index) => {
     const managementClusters = counts[index] ?? 1;
-    return settled(
+    return solveClusterCount(
       withFields(context, {managementClusters, ...(managementClusters === 1 && isTooMany && {layout: "auto"})})
     );
   });
 }
 
 /** The management clusters of all environments, numbered through. The layout is the first that has several of them. */
-function joined(all: readonly Managed[], named: readonly Subfleet[], scenario: Scenario): Omit<Managed, "context"> {
+function joined(
+  all: readonly SizedSubfleet[],
+  named: readonly Subfleet[],
+  scenario: Scenario
+): Omit<SizedSubfleet, "context"> {
   let numbered = 0;
   const environments = all.map(({management: {layout, regions}, parts, context: {input}}, index) => ({
     name: named[index]?.name ?? "",
@@ -78,7 +84,7 @@ function joined(all: readonly Managed[], named: readonly Subfleet[], scenario: S
       managedFrom: (here.find(({managedFrom}) => managedFrom === name) ?? here[0])?.managedFrom ?? name
     };
   });
-  const parts = partsOf({regions, environments});
+  const parts = splitFleet({regions, environments});
   const sized = all
     .flatMap((one) => one.sized)
     .map((one, index) => {
@@ -87,7 +93,7 @@ function joined(all: readonly Managed[], named: readonly Subfleet[], scenario: S
     });
   const each = all.map(({management}) => management);
   const {layout, shards} = each.find((one) => one.layout !== "single") ?? (each[0] as Management);
-  const counts = each.map(({clusters}, index) => placedAt(named[index]?.name ?? "", clusters));
+  const counts = each.map(({clusters}, index) => withLocation(named[index]?.name ?? "", clusters));
   const clusters = sumValues("Management clusters in all environments", "clusters", counts);
   const sizedAs = tablesOf(sized.map(({table}) => table));
   const raised = each.some((one) => one.raised);

@@ -1,16 +1,16 @@
 import type {TierId} from "../catalog/vocabulary.js";
 import {apportion, evenShare, regionSeats, seatsOf} from "../model/apportion.js";
-import type {Rule} from "../model/formula.js";
-import {once} from "../model/once.js";
+import type {Formula} from "../model/formula.js";
+import {memoize} from "../model/once.js";
 import {ceilingOfRatio, sum, sumValues} from "../model/sums.js";
-import {always, choose, figure, fromScenario, numberOf, type Value} from "../model/value.js";
+import {branchOn, figure, fromScenario, holdsForAllSamples, numberOf, type Value} from "../model/value.js";
 import type {ClusterClass} from "../scenario/field-kinds.js";
 import {fields, type layouts, type Scenario} from "../scenario/fields.js";
 import {sumOfClasses} from "../scenario/parse.js";
 import {upperFirst} from "../text/format.js";
-import type {Context, Part, PartLoad} from "./context.js";
+import type {FleetShare, PartLoad, SizingContext} from "./context.js";
 import type {Advice} from "./guide.js";
-import {isAwayTooLong} from "./recovery.js";
+import {restoreExceedsOutageBudget} from "./recovery.js";
 
 export type Layout = Exclude<(typeof layouts)[number], "auto">;
 
@@ -52,11 +52,12 @@ export interface ManagedRegion extends RegionLoad {
 }
 
 /** Unless advised, there are several only where they are set or raised, or something forbids one for all. */
-function layoutOf(context: Context, count: Scenario["managementClusters"], advice: Advice | undefined): Layout {
+function layoutOf(context: SizingContext, count: Scenario["managementClusters"], advice: Advice | undefined): Layout {
   const {scenario} = context;
   if (scenario.layout !== "auto") return scenario.layout;
   if (advice?.isHierarchical) return "hierarchical";
-  const areAskedFor = count === "auto" ? takesOneInEachRegion(scenario) || takesTwo(context) : count > 1;
+  const areAskedFor =
+    count === "auto" ? takesOneInEachRegion(scenario) || needsSecondManagementCluster(context) : count > 1;
   if (!(advice || areAskedFor || hasResidencyElsewhere(scenario))) return "single";
   return scenario.regions.length > 1 ? "regional" : "multi";
 }
@@ -68,20 +69,24 @@ export function hasResidencyElsewhere({residency, regions}: Pick<Scenario, "resi
 
 export function hostsControlPlanes(scenario: Scenario): boolean {
   const {hostedControlPlanes, classes} = scenario;
-  return hostedControlPlanes !== "managed" && (classes.length ? classes.some(isManaged) : isManaged(scenario));
+  return (
+    hostedControlPlanes !== "managed" &&
+    (classes.length ? classes.some(hasNoControlPlaneMachines) : hasNoControlPlaneMachines(scenario))
+  );
 }
 
 const takesOneInEachRegion = (scenario: Scenario) =>
   scenario.regions.length > 1 && (!scenario.remoteManagement || hostsControlPlanes(scenario));
 
 /** One cannot go before itself, nor stand in for itself. */
-export const takesTwo = (context: Context) => context.scenario.upgradeFirst === "part" || isAwayTooLong(context);
+export const needsSecondManagementCluster = (context: SizingContext) =>
+  context.scenario.upgradeFirst === "part" || restoreExceedsOutageBudget(context);
 
 export function inOneRegion(layout: Layout): boolean {
   return layout === "single" || layout === "sharded" || layout === "multi";
 }
 
-export function raisedTo(count: number): Rule {
+export function raisedTo(count: number): Formula {
   return {
     prose: "searched",
     names: ["initial count"],
@@ -92,7 +97,7 @@ export function raisedTo(count: number): Rule {
 }
 
 /** `raise` is the number of management clusters where limits ask for more. */
-export function manage(context: Context, advice?: Advice, raise?: number): Placement {
+export function placeManagementClusters(context: SizingContext, advice?: Advice, raise?: number): Placement {
   const {scenario} = context;
   const layout = layoutOf(context, raise ?? scenario.managementClusters, advice);
   const wanted = countManagementClusters(layout, advice, context);
@@ -109,22 +114,22 @@ export function manage(context: Context, advice?: Advice, raise?: number): Place
   };
 }
 
-function countManagementClusters(layout: Layout, advice: Advice | undefined, context: Context): Value {
+function countManagementClusters(layout: Layout, advice: Advice | undefined, context: SizingContext): Value {
   const {input} = context;
   if (layout === "single" || layout === "sharded")
     return fromScenario("layout", `One management cluster (${upperFirst(layout)} layout)`, "clusters", 1);
   const wanted = wantedManagementClusters(advice, context);
-  if (always((count, clusters) => count <= clusters, wanted, input("clusters"))) return wanted;
+  if (holdsForAllSamples((count, clusters) => count <= clusters, wanted, input("clusters"))) return wanted;
   return figure("Management clusters, capped at the workload cluster count", "clusters")`
     min(${wanted}, ${input("clusters")})`;
 }
 
-function wantedManagementClusters(advice: Advice | undefined, context: Context): Value {
+function wantedManagementClusters(advice: Advice | undefined, context: SizingContext): Value {
   const {managementClusters, regions, upgradeFirst} = context.scenario;
   if (managementClusters !== "auto")
     return fromScenario("managementClusters", "Management clusters (your setting)", "clusters", managementClusters);
   const places =
-    regions.length < 2 && takesTwo(context)
+    regions.length < 2 && needsSecondManagementCluster(context)
       ? fromScenario(
           upgradeFirst === "part" ? "upgradeFirst" : "outageMinutes",
           "At least two management clusters required",
@@ -137,7 +142,7 @@ function wantedManagementClusters(advice: Advice | undefined, context: Context):
 }
 
 /** In one region all stand in the first; else they are spread as the clusters are. */
-function placed(layout: Layout, clusters: Value, context: Context): ManagedRegion[] {
+function placed(layout: Layout, clusters: Value, context: SizingContext): ManagedRegion[] {
   const {scenario, input} = context;
   const {regions} = scenario;
   const first = regions[0]?.name ?? "";
@@ -152,7 +157,7 @@ function placed(layout: Layout, clusters: Value, context: Context): ManagedRegio
       }
     ];
   const isSpread = !inOneRegion(layout);
-  const managers = isSpread ? choose((count) => seatsIn(count, regions), clusters) : [1];
+  const managers = isSpread ? branchOn((count) => seatsIn(count, regions), clusters) : [1];
   const shares = sharesOf(regions);
   const none = fromScenario("layout", "No management clusters outside the first region", "clusters", 0);
   const seats = (name: string, index: number) =>
@@ -168,7 +173,7 @@ function placed(layout: Layout, clusters: Value, context: Context): ManagedRegio
 /** What runs in each region, by the shares; machines go to regions that have clusters, which of few not all have. */
 export function regionLoads(regions: Scenario["regions"], fleet: PartLoad): RegionLoad[] {
   const shares = sharesOf(regions);
-  const counts = choose((count) => seatsIn(count, regions), fleet.clusters);
+  const counts = branchOn((count) => seatsIn(count, regions), fleet.clusters);
   const settled = regions.flatMap((_, index) => (counts[index] ? [index] : []));
   const settledShares = settled.flatMap((index) => shares[index] ?? []);
   return regions.map(({name}, index) => {
@@ -185,7 +190,7 @@ export function regionLoads(regions: Scenario["regions"], fleet: PartLoad): Regi
 }
 
 /** However many management clusters are tried. */
-const loadsIn = once(({scenario, input}: Context) =>
+const loadsIn = memoize(({scenario, input}: SizingContext) =>
   regionLoads(scenario.regions, {clusters: input("clusters"), machines: input("machines")})
 );
 
@@ -203,14 +208,14 @@ function managerOf(index: number, managers: readonly number[]): number {
   return managers.findIndex(Boolean);
 }
 
-function countShards(layout: Layout, {scenario: {shards}, rule, input}: Context): Value {
+function countShards(layout: Layout, {scenario: {shards}, rule, input}: SizingContext): Value {
   if (layout !== "sharded") return fromScenario("layout", "Not sharded", "shards", 1);
   if (shards !== "auto") return fromScenario("shards", "Namespace shards (your setting)", "shards", shards);
   return figure("Namespace shards", "shards", ceilingOfRatio, input("clusters"), rule("clusters-per-shard"));
 }
 
 /** The management clusters with their parts: inside a region as even as whole numbers allow, larger first. */
-export function partsOf({regions, environments}: Pick<Placement, "regions" | "environments">): Part[] {
+export function splitFleet({regions, environments}: Pick<Placement, "regions" | "environments">): FleetShare[] {
   let numbered = 0;
   const partsIn = (region: ManagedRegion, _: number, regions: readonly ManagedRegion[]) => {
     const managed = regions.filter(({managedFrom}) => managedFrom === region.name);
@@ -244,7 +249,7 @@ export const managedRegions = <Region>(management: {
  * At the same machines per cluster or in the proportions of its classes. Classes with more machines than a fleet can
  * have make way for one kind of cluster with the most.
  */
-export function atClusters(scenario: Scenario, clusters: number): Scenario {
+export function scaleScenario(scenario: Scenario, clusters: number): Scenario {
   const {max} = fields.machines;
   const classes = scenario.classes.length ? scaleClasses(scenario.classes, clusters) : [];
   const alike = Math.min(max, Math.max(clusters, Math.round((scenario.machines / scenario.clusters) * clusters)));
@@ -261,7 +266,7 @@ export function scaleClasses(classes: readonly ClusterClass[], clusters: number)
   return classes.flatMap((row, index) => (seats[index] ? {...row, clusters: seats[index]} : []));
 }
 
-export const isManaged = ({controlPlaneMachines}: {readonly controlPlaneMachines: number}) =>
+export const hasNoControlPlaneMachines = ({controlPlaneMachines}: {readonly controlPlaneMachines: number}) =>
   controlPlaneMachines === 0;
 
 /** Those without control-plane machines, unless their control planes are hosted on the management cluster. */
@@ -271,11 +276,11 @@ export function managedClusters(scenario: Scenario): Value {
     fromScenario(field, "No cloud-managed control planes", "clusters", 0);
   if (hostedControlPlanes !== "managed") return none("hostedControlPlanes");
   if (!classes.length)
-    return isManaged(scenario)
+    return hasNoControlPlaneMachines(scenario)
       ? fromScenario("clusters", "Workload clusters", "clusters", clusters)
       : none("controlPlaneMachines");
   const managed = classes
-    .filter(isManaged)
+    .filter(hasNoControlPlaneMachines)
     .map((each) => fromScenario("classes", `Clusters in profile ${each.name}`, "clusters", each.clusters));
   if (managed.length < 2) return managed[0] ?? none("classes");
   return figure("Clusters with a managed control plane", "clusters", sum, ...managed);

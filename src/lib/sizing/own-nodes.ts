@@ -1,8 +1,8 @@
-import type {SizedRow} from "../model/bill.js";
-import {totalled} from "../model/bill.js";
+import type {BillLineSpec} from "../model/bill.js";
+import {withTotals} from "../model/bill.js";
 import {fixedRange} from "../model/estimates.js";
-import type {Numbers} from "../model/value.js";
-import {inNumbers} from "../model/value.js";
+import type {Evaluated} from "../model/value.js";
+import {evaluateAsNumbers} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
 import {eachColumn} from "./guide.js";
 
@@ -23,12 +23,12 @@ export function ownNodesOf({ownNodes: own}: Pick<Scenario, "ownNodes">): OwnNode
   ];
 }
 
-export function rowOf(own: OwnNodes): Numbers<SizedRow> {
+export function rowOf(own: OwnNodes): Evaluated<BillLineSpec> {
   const isControlPlane = own.role === "control-plane";
   const row = {role: isControlPlane ? "control-plane" : "platform", hostsEtcd: isControlPlane} as const;
   const from = {storageClass: "", basis: "demand", source: "headroom"} as const;
   const sizes = eachColumn((column) => fixedRange(own[column]));
-  return inNumbers(() =>
-    totalled({...row, component: isControlPlane ? "Control plane" : "Workers", ...from}, sizes, sizes.nodes)
+  return evaluateAsNumbers(() =>
+    withTotals({...row, component: isControlPlane ? "Control plane" : "Workers", ...from}, sizes, sizes.nodes)
   );
 }

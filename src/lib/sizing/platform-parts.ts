@@ -8,26 +8,26 @@ import {
   type platformGroups,
   type Role
 } from "../catalog/vocabulary.js";
-import type {SizedRow} from "../model/bill.js";
+import type {BillLineSpec} from "../model/bill.js";
 import type {Estimate, Range} from "../model/estimates.js";
 import {estimateIn} from "../model/rows.js";
-import {differenceOf, largest, product, sumValues} from "../model/sums.js";
+import {clampedDifference, largest, product, sumValues} from "../model/sums.js";
 import {
-  addLazy,
+  defineLazyProperties,
   estimateOf,
   figure,
   fromScenario,
   fromTable,
-  placedAt,
+  type Operand,
   rangeOf,
-  type Term,
-  type Value
+  type Value,
+  withLocation
 } from "../model/value.js";
-import {type Amount, type AmountKey, amountBy, amountOf, amountUnits, amountWords} from "./amounts.js";
-import type {SizedPart} from "./cluster-sizes.js";
-import type {Context} from "./context.js";
+import {type AmountKey, amountBy, amountUnits, amountWords, mapResources, type Resources} from "./amounts.js";
+import type {SizedManagementCluster} from "./cluster-sizes.js";
+import type {SizingContext} from "./context.js";
 import type {DemandValues} from "./demand.js";
-import {isSizedByMaker, makerSizes, makersUse, measuredUse} from "./hardware.js";
+import {isSizedByMaker, makersUse, measuredUse, vendorSizes} from "./hardware.js";
 import {controllersAt, metricsAt} from "./limit-use.js";
 import {monitoringRequests} from "./node-sizes.js";
 import {
@@ -35,9 +35,9 @@ import {
   objectsPerCluster,
   PLATFORMS,
   type Platform,
-  platformOf,
   requestOf,
-  requestRange
+  requestRange,
+  resolvePlatform
 } from "./platform.js";
 
 /** What asks for the nodes of the management clusters, all together: requests or use, in cores and GiB. */
@@ -57,7 +57,7 @@ export interface PlannedPlatform {
   readonly id: PlatformId;
   readonly name: string;
   /** What the maker asks for at least, for one management cluster. */
-  readonly minimum: (Amount & {readonly source: string}) | null;
+  readonly minimum: (Resources & {readonly source: string}) | null;
   /** Their sum lies below the nodes; the rest is headroom. */
   readonly parts: readonly PlatformPart[];
   /** How long Argo CD takes to sync all its applications, with its own client limit and with one of 200; null without it. */
@@ -67,14 +67,14 @@ export interface PlannedPlatform {
 interface Site {
   readonly part: {readonly id: string};
   readonly demand: DemandValues;
-  readonly rows: readonly Pick<SizedRow, "role" | "hostsEtcd" | "nodes">[];
+  readonly rows: readonly Pick<BillLineSpec, "role" | "hostsEtcd" | "nodes">[];
 }
 
-export function plannedPlatform(sized: readonly SizedPart[], context: Context): PlannedPlatform {
+export function plannedPlatform(sized: readonly SizedManagementCluster[], context: SizingContext): PlannedPlatform {
   const sites = sized.map(({part, demand, rows, context}) => ({part, demand: demand(), rows: rows(), context}));
-  const platform = platformOf(context);
+  const platform = resolvePlatform(context);
   const known = {id: platform.row.id, name: platform.row.label};
-  return addLazy(known, {
+  return defineLazyProperties(known, {
     minimum: () => minimumOf(platform, sites, context),
     parts: () => inAll(sites.map((site) => ({id: site.part.id, parts: partsOn(site, platform, site.context)}))),
     syncMinutes: () => syncOf(platform, sites, context)
@@ -82,7 +82,11 @@ export function plannedPlatform(sized: readonly SizedPart[], context: Context): 
 }
 
 /** Of the management cluster with most applications. */
-function syncOf({components}: Platform, sites: readonly Site[], context: Context): PlannedPlatform["syncMinutes"] {
+function syncOf(
+  {components}: Platform,
+  sites: readonly Site[],
+  context: SizingContext
+): PlannedPlatform["syncMinutes"] {
   const each = components.some(({row}) => row.id === "argo-cd") ? objectsPerCluster("argo-cd", context) : null;
   if (!each) return null;
   const clusters = mostOf("clusters", sites);
@@ -94,11 +98,11 @@ function syncOf({components}: Platform, sites: readonly Site[], context: Context
 }
 
 /** What the maker asks for at least: always, or for as many clusters and machines as the largest management cluster has. */
-function minimumOf({row}: Platform, sites: readonly Site[], context: Context): PlannedPlatform["minimum"] {
+function minimumOf({row}: Platform, sites: readonly Site[], context: SizingContext): PlannedPlatform["minimum"] {
   const {source} = row;
-  if (row.vcpu !== null) return {...amountOf((key) => fromTable(PLATFORMS, row, key)), source};
+  if (row.vcpu !== null) return {...mapResources((key) => fromTable(PLATFORMS, row, key)), source};
   if (row.sizedBy !== "sizes") return null;
-  const size = makerSizes(row.id, {clusters: mostOf("clusters", sites), machines: mostOf("machines", sites)}, context);
+  const size = vendorSizes(row.id, {clusters: mostOf("clusters", sites), machines: mostOf("machines", sites)}, context);
   return {...amountBy<Value>(`${row.label} vendor minimum`, product, size.nodes, size), source};
 }
 
@@ -113,19 +117,19 @@ function inAll(each: readonly {readonly id: string; readonly parts: readonly Pla
   return groups(all, ({part}) => `${part.group}/${part.id}/${part.name}`).map(([, alike]) => {
     const {part} = alike[0] as (typeof all)[number];
     const total = (key: AmountKey) => {
-      const terms = alike.map(({place, part}) => placedAt(place, part[key]));
+      const terms = alike.map(({place, part}) => withLocation(place, part[key]));
       return sumValues(`${part.name}: total ${amountWords[key]}`, amountUnits[key], terms);
     };
-    return {...part, ...amountOf(total)};
+    return {...part, ...mapResources(total)};
   });
 }
 
 interface Scene extends Site {
   readonly platform: Platform;
-  readonly context: Context;
+  readonly context: SizingContext;
 }
 
-function partsOn(site: Site, platform: Platform, context: Context): PlatformPart[] {
+function partsOn(site: Site, platform: Platform, context: SizingContext): PlatformPart[] {
   const scene = {...site, platform, context};
   const own = [...serverParts(scene), ...clusterApiParts(scene)];
   const {demand, rows} = site;
@@ -174,8 +178,11 @@ const named = ({id, label: name, topic, source}: ComponentRow) => ({id, name, to
 
 type What = Pick<PlatformPart, "id" | "name" | "group" | "role"> & Partial<Pick<PlatformPart, "topic" | "source">>;
 
-function part({id, name, group, topic = null, role, source = "headroom"}: What, amount: Amount<Term>): PlatformPart {
-  return {id, name, group, topic, role, ...amountOf((key) => rangeOf(amount[key])), source};
+function part(
+  {id, name, group, topic = null, role, source = "headroom"}: What,
+  amount: Resources<Operand>
+): PlatformPart {
+  return {id, name, group, topic, role, ...mapResources((key) => rangeOf(amount[key])), source};
 }
 
 function nodesOf(rows: Site["rows"]): Range<Value> {
@@ -183,7 +190,7 @@ function nodesOf(rows: Site["rows"]): Range<Value> {
   return sumValues("Nodes", "nodes", each);
 }
 
-function apiServers({demand, rows, context}: Scene): Amount<Term> {
+function apiServers({demand, rows, context}: Scene): Resources<Operand> {
   const {rule} = context;
   const servers = nodesOf(rows.filter(isServer));
   const requests = figure("Total API server CPU requests", "cores", product, servers, rule("api-server-request"));
@@ -196,16 +203,16 @@ function apiServers({demand, rows, context}: Scene): Amount<Term> {
 
 const isServer = ({role}: Site["rows"][number]) => role === "control-plane";
 
-const onAll = (name: string, nodes: Term, each: Amount<Term>) => amountBy(name, product, nodes, each);
+const onAll = (name: string, nodes: Operand, each: Resources<Operand>) => amountBy(name, product, nodes, each);
 
-function etcdMembers({demand, rows, context}: Scene): Amount<Term> {
-  const each: Amount<Term> = {vcpu: context.rule("etcd-request"), memoryGiB: demand.etcdMemoryGiB};
+function etcdMembers({demand, rows, context}: Scene): Resources<Operand> {
+  const each: Resources<Operand> = {vcpu: context.rule("etcd-request"), memoryGiB: demand.etcdMemoryGiB};
   const members = rows.filter(({hostsEtcd}) => hostsEtcd);
   return onAll("All etcd members", nodesOf(members), each);
 }
 
 /** Controller manager and scheduler, whose memory nobody asks for. */
-function otherServers({rows, context}: Scene): Amount<Term> {
+function otherServers({rows, context}: Scene): Resources<Operand> {
   const each = {
     vcpu: context.rule("control-plane-request"),
     memoryGiB: fromScenario("platform", "Memory request (none set)", "GiB", 0)
@@ -213,7 +220,7 @@ function otherServers({rows, context}: Scene): Amount<Term> {
   return onAll("Controller managers and schedulers", nodesOf(rows.filter(isServer)), each);
 }
 
-function onNodes(one: Component, {demand, rows, context}: Scene): Amount<Term> {
+function onNodes(one: Component, {demand, rows, context}: Scene): Resources<Operand> {
   const own = rows.filter(({role}) => role !== "hosted-control-planes");
   return onAll(`${one.row.label} on all nodes`, nodesOf(own), requestOf(one, demand, context));
 }
@@ -227,11 +234,11 @@ function makersPart(others: readonly PlatformPart[], {demand, platform, context}
   const isInside = ({group}: PlatformPart) => (group === "control-plane") === (role === "control-plane");
   const all = isMeasured ? measuredUse(row.id, demand, context) : makersUse(row.id, demand, context);
   const inside = others.filter(isInside);
-  const left = amountOf((key) => {
+  const left = mapResources((key) => {
     const [label, unit] = [`${row.label}: ${amountWords[key]}`, amountUnits[key]];
     const values = inside.map((one) => one[key].plan);
     const known = sumValues(`${label} already listed for other components`, unit, values);
-    return figure(label, unit, differenceOf, all[key], known);
+    return figure(label, unit, clampedDifference, all[key], known);
   });
   const {id, label: name, source} = row;
   return [part({id, name, group: "platform", topic: null, role, source}, left)];

@@ -2,20 +2,23 @@ import type {TenantRow} from "../catalog/demand-schemas.js";
 import type {ComponentRow, PlatformRow, WatcherRow} from "../catalog/platform-schemas.js";
 import {componentIds, factsOf, type PlatformId, platformIds, tenantIds} from "../catalog/vocabulary.js";
 import type {Estimate, Level} from "../model/estimates.js";
-import {formula, formulaOf} from "../model/formula.js";
-import {once} from "../model/once.js";
+import {formula, variadicFormula} from "../model/formula.js";
+import {memoize} from "../model/once.js";
 import {rowById} from "../model/rows.js";
 import {product, productOf, sum, sumValues, thousandthsOfProducts} from "../model/sums.js";
-import {currentWay, figure, fromScenario, fromTable, type Term, type Value} from "../model/value.js";
+import {currentEvaluator, figure, fromScenario, fromTable, type Operand, type Value} from "../model/value.js";
 import type {Scenario} from "../scenario/fields.js";
-import {type Amount, amountBy, amountOf, amountUnits, amountWords} from "./amounts.js";
-import {type ClusterLoad, type Context, countIn} from "./context.js";
+import {amountBy, amountUnits, amountWords, mapResources, type Resources} from "./amounts.js";
+import {type ClusterLoad, countIn, type SizingContext} from "./context.js";
 import {hostedClusters, hostedObjects, hostedPods} from "./hosted-control-planes.js";
 
 export const PLATFORMS = "platform/platforms.csv";
 const COMPONENTS = "platform/components.csv";
 
-export const usualWorker = ({rule}: Context): Amount => ({vcpu: rule("worker-vcpu"), memoryGiB: rule("worker-memory")});
+export const defaultWorkerSize = ({rule}: SizingContext): Resources => ({
+  vcpu: rule("worker-vcpu"),
+  memoryGiB: rule("worker-memory")
+});
 
 /** A component of the platform, and how many there are of it; undefined for one. */
 export interface Component {
@@ -33,8 +36,8 @@ export function platformIdOf({platform, provider, edition}: Scenario): PlatformI
   return platformIds.find((id) => id === `${own}-${edition}`) ?? (own as PlatformId);
 }
 
-export const platformOf = once(withComponents, ({scenario, catalog}) => [
-  currentWay(),
+export const resolvePlatform = memoize(withComponents, ({scenario, catalog}) => [
+  currentEvaluator(),
   catalog,
   platformIdOf(scenario),
   scenario.components,
@@ -52,7 +55,7 @@ function componentsOf({components, tenants}: Scenario, {sizedBy, components: own
   });
 }
 
-function withComponents({scenario, catalog}: Context) {
+function withComponents({scenario, catalog}: SizingContext) {
   const row = rowById(catalog.platforms, platformIdOf(scenario), PLATFORMS);
   const all = componentsOf(scenario, row).map((one) => ({
     row: rowById(catalog.components, one, COMPONENTS),
@@ -97,20 +100,20 @@ function times(count: Value | undefined, each: Value, {label}: ComponentRow, uni
   return count === undefined ? each : figure(label, unit, product, count, each);
 }
 
-export function ownRequest({row, count}: Component): Amount {
-  return amountOf((key) => times(count, fromTable(COMPONENTS, row, columns[key][0]), row, amountUnits[key]));
+export function ownRequest({row, count}: Component): Resources {
+  return mapResources((key) => times(count, fromTable(COMPONENTS, row, columns[key][0]), row, amountUnits[key]));
 }
 
 type HubLoad = ClusterLoad & {readonly objects: Estimate<Value>};
 
 const grownBy = formula("{base request} + {request per cluster} × {clusters}[ + {request per object} × {objects}]");
 
-export function requestOf(one: Component, load: HubLoad, context: Context): Amount {
+export function requestOf(one: Component, load: HubLoad, context: SizingContext): Resources {
   const {row, count} = one;
   if (one.watchers.length) return withCaches(one, load, context, "likely");
   if (!grows(one)) return ownRequest(one);
   const objects = row.coresPerObject + row.memoryGiBPerObject > 0 ? objectsOn(row, load.clusters, context) : undefined;
-  return amountOf((key) => {
+  return mapResources((key) => {
     const [own, perCluster, perObject] = columns[key];
     const cell = (column: typeof own | typeof perCluster | typeof perObject) => fromTable(COMPONENTS, row, column);
     const replicas =
@@ -129,7 +132,7 @@ export function requestOf(one: Component, load: HubLoad, context: Context): Amou
 const isGitops = (id: string) => id === "argo-cd" || id === "flux";
 
 /** As much more as an application has more objects than where it was measured, or as one's own objects are larger. */
-function memoryOfObject(id: string, measured: Value, context: Context): Value {
+function memoryOfObject(id: string, measured: Value, context: SizingContext): Value {
   if (id !== "own" && !isGitops(id)) return measured;
   const own = rowById(context.catalog.tenants, "own", TENANTS);
   const [here, there] = isGitops(id)
@@ -142,16 +145,16 @@ function memoryOfObject(id: string, measured: Value, context: Context): Value {
 }
 
 /** Hosted control planes have about as many Secrets as pods. */
-export function watchedBy({watches}: WatcherRow, load: HubLoad, context: Context): Value {
+export function watchedBy({watches}: WatcherRow, load: HubLoad, context: SizingContext): Value {
   if (watches === "objects") return load.objects.likely;
   const own = countIn({label: "Secrets", unit: "objects"}, context.counts.secrets, load);
   const hosted = hostedClusters(load, context);
   return hosted === null ? own : figure("All Secrets", "objects", sum, own, hostedPods(hosted, context));
 }
 
-const memoryWithCaches = formulaOf((own, ...kB) => `${own} + (${thousandthsOfProducts.write(...kB)}) MB in GiB`);
+const memoryWithCaches = variadicFormula((own, ...kB) => `${own} + (${thousandthsOfProducts.write(...kB)}) MB in GiB`);
 
-function withCaches(one: Component, load: HubLoad, context: Context, level: Level): Amount {
+function withCaches(one: Component, load: HubLoad, context: SizingContext, level: Level): Resources {
   const {row, count, watchers} = one;
   const kB = watchers.flatMap((pod) => [fromTable("platform/watchers.csv", pod, level), watchedBy(pod, load, context)]);
   const own = fromTable(COMPONENTS, row, "memoryGiB");
@@ -159,7 +162,7 @@ function withCaches(one: Component, load: HubLoad, context: Context, level: Leve
   return {vcpu: ownRequest(one).vcpu, memoryGiB: times(count, each, row, "GiB")};
 }
 
-export function requestRange(one: Component, load: HubLoad, context: Context): Amount<Term> {
+export function requestRange(one: Component, load: HubLoad, context: SizingContext): Resources<Operand> {
   const likely = requestOf(one, load, context);
   const {label, timesLow, timesHigh} = one.row;
   if (timesLow === 1 && timesHigh === 1 && !one.watchers.length) return likely;
@@ -168,40 +171,40 @@ export function requestRange(one: Component, load: HubLoad, context: Context): A
       ? withCaches(one, load, context, level)
       : amountBy<Value>(label, product, fromTable(COMPONENTS, one.row, end), likely);
   const [low, high] = [at("low", "timesLow"), at("high", "timesHigh")];
-  return amountOf((key) => ({low: low[key], likely: likely[key], high: high[key]}));
+  return mapResources((key) => ({low: low[key], likely: likely[key], high: high[key]}));
 }
 
 /**
  * Objects that a component keeps on the hub for each workload cluster: as many as the scenario says of it as a tenant, or
  * else the applications of a platform that brings Argo CD or Flux; null where there are none.
  */
-export function objectsPerCluster(id: string, context: Context): Value | null {
+export function objectsPerCluster(id: string, context: SizingContext): Value | null {
   const {scenario, input} = context;
   const own = scenario.tenants[id];
   if (own !== undefined) return own > 0 ? fromScenario("tenants", `Objects per cluster (${id})`, "objects", own) : null;
-  const isThere = isGitops(id) && platformOf(context).components.some(({row}) => row.id === id);
+  const isThere = isGitops(id) && resolvePlatform(context).components.some(({row}) => row.id === id);
   return isThere && scenario.applicationsPerCluster > 0 ? input("applicationsPerCluster") : null;
 }
 
-export function objectsOn({id, label}: ComponentRow, clusters: Value, context: Context): Value {
+export function objectsOn({id, label}: ComponentRow, clusters: Value, context: SizingContext): Value {
   const each = objectsPerCluster(id, context) ?? nothing(`${label} objects`, "objects");
   return figure(`${label} objects`, "objects", productOf, each, clusters);
 }
 
 /** What the components of the platform ask for on a management cluster, without the Prometheus. */
-export function platformRequests(platform: Platform, load: HubLoad, context: Context): Amount {
+export function platformRequests(platform: Platform, load: HubLoad, context: SizingContext): Resources {
   const growing = platform.components.filter(grows).map((one) => requestOf(one, load, context));
   if (!growing.length) return platform.fixed;
   return amountBy<Value>(`${platform.row.label} requests`, sum, platform.fixed, ...growing);
 }
 
 /** The same for nodes that carry others as well, and not less than what the maker's workers carry with one lost. */
-export function roomForPlatform(load: HubLoad, context: Context): Amount | undefined {
-  const platform = platformOf(context);
+export function roomForPlatform(load: HubLoad, context: SizingContext): Resources | undefined {
+  const platform = resolvePlatform(context);
   const {row} = platform;
   if (!platform.components.length) return undefined;
-  const [requests, usual] = [platformRequests(platform, load, context), usualWorker(context)];
-  return amountOf((key) => {
+  const [requests, usual] = [platformRequests(platform, load, context), defaultWorkerSize(context)];
+  return mapResources((key) => {
     const size = (what: string) => figure(`${row.label}: ${amountWords[key]}${what}`, amountUnits[key]);
     const asked = size(" including headroom")`
       {requests}${requests[key]} / (1 − {headroom}${context.input("headroomPercent")}%)`;
@@ -217,7 +220,7 @@ const TENANTS = "demand/tenants.csv";
 export type TenantDemand = NonNullable<ReturnType<typeof tenantDemandOf>>;
 
 /** What other tenants of the hub and hosted control planes store; null where there are neither. */
-export function tenantDemandOf(load: ClusterLoad, context: Context) {
+export function tenantDemandOf(load: ClusterLoad, context: SizingContext) {
   const found = tenantsOf(load, context);
   const hosted = hostedClusters(load, context);
   if (!found.length && hosted === null) return null;
@@ -242,7 +245,7 @@ export function tenantDemandOf(load: ClusterLoad, context: Context) {
 
 const nothing = (label: string, unit: string) => fromScenario("tenants", label, unit, 0);
 
-export function tenantsOf({clusters}: Pick<ClusterLoad, "clusters">, context: Context): Tenant[] {
+export function tenantsOf({clusters}: Pick<ClusterLoad, "clusters">, context: SizingContext): Tenant[] {
   return tenantIds.flatMap((id) => {
     const each = objectsPerCluster(id, context);
     return each === null ? [] : [tenantOf(id, each, clusters, context)];
@@ -252,14 +255,14 @@ export function tenantsOf({clusters}: Pick<ClusterLoad, "clusters">, context: Co
 type Tenant = ReturnType<typeof tenantOf>;
 
 /** Writes a second, or their size, of so many in an hour for each object, and for each cluster. */
-const hourlyWrites = formulaOf(
+const hourlyWrites = variadicFormula(
   (object, objects, cluster, clusters) =>
     `${cluster === undefined ? `${object} × ${objects}` : `(${object} × ${objects} + ${cluster} × ${clusters})`} / 3600`,
   ["hourly writes per object", "objects", "hourly writes per cluster", "clusters"]
 );
 
 /** A tenant with the objects the scenario gives it, and the rest by its row, or as set for one's own operators. */
-function tenantOf(id: (typeof tenantIds)[number], each: Value, clusters: Value, context: Context) {
+function tenantOf(id: (typeof tenantIds)[number], each: Value, clusters: Value, context: SizingContext) {
   const row: TenantRow = rowById(context.catalog.tenants, id, TENANTS);
   const {label} = row;
   const objects = figure(`${label} objects`, "objects", productOf, each, clusters);
@@ -283,7 +286,12 @@ function tenantOf(id: (typeof tenantIds)[number], each: Value, clusters: Value, 
 
 const tenantColumnLabels = {meanKB: "average object size", crds: "CRDs", watchers: "watches per cluster"} as const;
 
-function givenOf(row: TenantRow, column: "meanKB" | "crds" | "watchers", unit: string, {scenario}: Context): Value {
+function givenOf(
+  row: TenantRow,
+  column: "meanKB" | "crds" | "watchers",
+  unit: string,
+  {scenario}: SizingContext
+): Value {
   const own = row.id === "own" ? scenario.ownTenant[column] : undefined;
   if (own === undefined) return fromTable(TENANTS, row, column);
   return fromScenario("ownTenant", `${row.label}: ${tenantColumnLabels[column]}`, unit, own);

@@ -5,17 +5,22 @@ import type {Estimate} from "../model/estimates.js";
 import {formula} from "../model/formula.js";
 import {layoutConstant} from "../model/rows.js";
 import {sumValues} from "../model/sums.js";
-import {choose, estimateOf, figure, fromScenario, fromTable, type Term, type Value} from "../model/value.js";
-import {type Context, toCreate} from "./context.js";
+import {branchOn, estimateOf, figure, fromScenario, fromTable, type Operand, type Value} from "../model/value.js";
+import {creationLoad, type SizingContext} from "./context.js";
 import {type DemandValues, demandOf} from "./demand.js";
-import {ownNodes} from "./hardware.js";
+import {managementNodeCount} from "./hardware.js";
 import {platformIdOf} from "./platform.js";
 
 /**
  * To notice a loss, and to restore what the lost management clusters held: the largest of them, as often in turn as there are
  * more of them than survivors. Where none survives, new ones are built first, side by side.
  */
-export function recoveryMinutes(largest: DemandValues, lost: number, left: number, context: Context): Estimate<Value> {
+export function recoveryMinutes(
+  largest: DemandValues,
+  lost: number,
+  left: number,
+  context: SizingContext
+): Estimate<Value> {
   const {catalog, input} = context;
   const minutes = figure("Restore and initial reconciliation time", "min")`
     ${minutesToRestore("Restore time", largest.objects.likely, context)}
@@ -36,8 +41,8 @@ export const takeoverTime = formula(
   "{reconcile seconds} + {resync overhead} × max(0, {reconcile seconds} − {sync period in minutes} × 60)"
 );
 
-function takeoverSeconds(load: DemandValues, context: Context): Estimate<Value> {
-  const work = toCreate(
+function takeoverSeconds(load: DemandValues, context: SizingContext): Estimate<Value> {
+  const work = creationLoad(
     {label: "Time to reconcile all restored objects", unit: "s"},
     "takeover-seconds",
     load,
@@ -48,10 +53,10 @@ function takeoverSeconds(load: DemandValues, context: Context): Estimate<Value> 
 }
 
 /** Whether the platform has a backup of its own beside that of Cluster API, of whose restores there are reports. */
-export const restoresItself = ({scenario, catalog}: Pick<Context, "scenario" | "catalog">) =>
+export const restoresItself = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">) =>
   catalog.layoutConstants.some(({id}) => id === `${platformIdOf(scenario)}-objects`);
 
-function platformMinutes({clusters}: DemandValues, context: Context): Estimate<Value>[] {
+function platformMinutes({clusters}: DemandValues, context: SizingContext): Estimate<Value>[] {
   if (!restoresItself(context)) return [];
   const constant = (id: string) => layoutConstant(`${platformIdOf(context.scenario)}-${id}`, context.catalog);
   const objects = figure("Platform objects", "objects")`
@@ -62,7 +67,7 @@ function platformMinutes({clusters}: DemandValues, context: Context): Estimate<V
 }
 
 /** Minutes to restore objects from files, one call after the other: each waits for the client limit, or for its answer. */
-function minutesToRestore(label: string, objects: Term, {scenario, catalog}: Context): Estimate<Value> {
+function minutesToRestore(label: string, objects: Operand, {scenario, catalog}: SizingContext): Estimate<Value> {
   const constant = (id: string) => layoutConstant(id, catalog);
   const qps = fromTable("layouts/clusterctl.csv", clusterctlLimit(scenario.capiVersion, catalog), "qps");
   return estimateOf(figure(label, "min")`
@@ -78,13 +83,13 @@ export function clusterctlLimit(version: string, {clusterctl}: Catalog): Cluster
   return row;
 }
 
-export function recoveryOfOne(context: Context): Estimate<Value> {
+export function recoveryOfOne(context: SizingContext): Estimate<Value> {
   const whole = {id: "mc1", region: "", clusters: context.input("clusters"), machines: context.input("machines")};
-  return recoveryMinutes(demandOf(whole, ownNodes(context), context), 1, 0, context);
+  return recoveryMinutes(demandOf(whole, managementNodeCount(context), context), 1, 0, context);
 }
 
 /** Whether the loss of a single management cluster would likely stop all changes for longer than they may be. */
-export function isAwayTooLong(context: Context): boolean {
+export function restoreExceedsOutageBudget(context: SizingContext): boolean {
   const {outageMinutes} = context.scenario;
-  return outageMinutes !== "none" && choose((minutes) => minutes > outageMinutes, recoveryOfOne(context).likely);
+  return outageMinutes !== "none" && branchOn((minutes) => minutes > outageMinutes, recoveryOfOne(context).likely);
 }

@@ -1,14 +1,28 @@
 import {sum} from "d3-array";
-import type {Rule} from "../model/formula.js";
-import {once} from "../model/once.js";
-import {addLazy, figure, inNumbers, lazy, shownNumber, type Value} from "../model/value.js";
+import type {Formula} from "../model/formula.js";
+import {memoize} from "../model/once.js";
+import {
+  defineLazyProperties,
+  evaluateAsNumbers,
+  figure,
+  lazy,
+  representativeNumber,
+  type Value
+} from "../model/value.js";
 import {fields} from "../scenario/fields.js";
-import {standardOf} from "./cluster-sizes.js";
-import {contextOf} from "./context.js";
+import {standardManagementCluster} from "./cluster-sizes.js";
+import {createSizingContext} from "./context.js";
 import {subfleetsOf} from "./environments.js";
 import type {ManagedFleet} from "./managed-fleet.js";
-import {atClusters, raisedTo} from "./management.js";
-import {isRaisedBy, isWithin, type Managed, managedAt, raised, withFields} from "./management-clusters.js";
+import {raisedTo, scaleScenario} from "./management.js";
+import {
+  addClustersUntilWithinLimits,
+  isRaisedBy,
+  isWithin,
+  type SizedSubfleet,
+  sizeAtClusterCount,
+  withFields
+} from "./management-clusters.js";
 
 /** How far the management clusters of a plan go as its fleet grows, at the machines that it has for each cluster. */
 export interface RoomToGrow {
@@ -27,7 +41,7 @@ interface NextStep {
   readonly limit: string;
 }
 
-export function carriedClusters(count: number): Rule {
+export function carriedClusters(count: number): Formula {
   return {
     prose: "searched",
     names: ["clusters", "machines", "headroom"],
@@ -38,14 +52,14 @@ export function carriedClusters(count: number): Rule {
 }
 
 /** How far the management clusters of a plan go. It is searched for when somebody asks, by a few smaller fleets. */
-export function roomOf(planned: ManagedFleet): RoomToGrow {
+export function managementHeadroom(planned: ManagedFleet): RoomToGrow {
   const {context, management} = planned;
   const {input} = context;
   const search = lazy(() => {
     const uses = usedOf(planned.subfleets.map((managed) => ({managed, count: countOf(managed)})));
-    return inNumbers(() => searchRoom(planned, uses));
+    return evaluateAsNumbers(() => searchRoom(planned, uses));
   });
-  return addLazy(
+  return defineLazyProperties(
     {},
     {
       freePercent: () => input("headroomPercent"),
@@ -70,22 +84,22 @@ export function roomOf(planned: ManagedFleet): RoomToGrow {
   );
 }
 
-const countOf = ({management}: Managed) => shownNumber(management.clusters);
+const countOf = ({management}: SizedSubfleet) => representativeNumber(management.clusters);
 
 /** The same in plain numbers, from what is used now on. Each environment keeps the management clusters that it has. */
 function searchRoom({context: {scenario, catalog}, subfleets}: ManagedFleet, uses: Uses) {
-  const today = subfleetsOf(contextOf(scenario, catalog));
-  const at = once((clusters: number) =>
-    subfleetsOf(contextOf(atClusters(scenario, clusters), catalog)).map(({name, context}) => {
+  const today = subfleetsOf(createSizingContext(scenario, catalog));
+  const at = memoize((clusters: number) =>
+    subfleetsOf(createSizingContext(scaleScenario(scenario, clusters), catalog)).map(({name, context}) => {
       const index = today.findIndex((one) => one.name === name);
       const before = subfleets[index];
-      const standard = lazy(() => standardOf(today[index]?.context ?? context));
-      if (!before) return {standard, count: 0, managed: managedAt(standard, context)};
+      const standard = lazy(() => standardManagementCluster(today[index]?.context ?? context));
+      if (!before) return {standard, count: 0, managed: sizeAtClusterCount(standard, context)};
       const {layout, managementClusters} = before.context.scenario;
       const count = countOf(before);
       const raise = before.management.raised ? Math.min(count, context.scenario.clusters) : undefined;
       const there = name ? withFields(context, {layout, managementClusters}) : context;
-      return {standard, count, managed: managedAt(standard, there, raise)};
+      return {standard, count, managed: sizeAtClusterCount(standard, there, raise)};
     })
   );
   const most = fields.clusters.max;
@@ -93,7 +107,9 @@ function searchRoom({context: {scenario, catalog}, subfleets}: ManagedFleet, use
   const next = lazy(() => {
     if (clusters >= most) return undefined;
     const beyond = at(clusters + 1);
-    const managementClusters = sum(beyond, ({managed, standard}) => countOf(raised(managed, standard)));
+    const managementClusters = sum(beyond, ({managed, standard}) =>
+      countOf(addClustersUntilWithinLimits(managed, standard))
+    );
     return {managementClusters, limit: fullestLimit(usedOf(beyond))};
   });
   return {clusters, next};
@@ -103,9 +119,9 @@ function searchRoom({context: {scenario, catalog}, subfleets}: ManagedFleet, use
 type Uses = ReadonlyMap<string, number>;
 
 /** What management clusters use of each limit that no flag raises, and under an empty name of the size they may have. */
-function usedOf(all: readonly {readonly managed: Managed; readonly count: number}[]): Uses {
+function usedOf(all: readonly {readonly managed: SizedSubfleet; readonly count: number}[]): Uses {
   const uses = new Map<string, number>();
-  const use = (id: string, filled: Value) => uses.set(id, Math.max(uses.get(id) ?? 0, shownNumber(filled)));
+  const use = (id: string, filled: Value) => uses.set(id, Math.max(uses.get(id) ?? 0, representativeNumber(filled)));
   for (const {managed, count} of all) {
     if (countOf(managed) > count) return new Map([["", Number.POSITIVE_INFINITY]]);
     const canBeMore = countOf(managed) < managed.context.scenario.clusters; // none is without a cluster

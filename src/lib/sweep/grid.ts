@@ -3,7 +3,7 @@ import {type FieldKey, fields, flagOf, type ScenarioInput} from "../scenario/fie
 import {checkField, equalRegions, parseField} from "../scenario/parse.js";
 import {type Cell, formatNumber} from "../text/format.js";
 import {readNumber} from "../text/numbers.js";
-import {accepted, refuse, splitList} from "../text/parse.js";
+import {splitList, throwInvalidValue, valueOrThrow} from "../text/parse.js";
 
 export const MOST_SCENARIOS = 1_000_000;
 
@@ -63,7 +63,7 @@ export function isAxis({type}: Field, text: string): boolean {
 export function readAxis(key: FieldKey, text: string, field: Field = fields[key]): Axis {
   const range = field.type === "number" && text.includes("..") ? rangeValues(field, text) : undefined;
   const values = range?.values ?? listValues(field, text);
-  for (const value of values) accepted(checkField(field, value));
+  for (const value of values) valueOrThrow(checkField(field, value));
   const points = [...new Set(values)].map((value) => ({value, cell: value as Cell}));
   return {key, flag: flagOf(key), text, points, asked: range?.asked ?? values.length};
 }
@@ -79,12 +79,13 @@ export function readRegionsCount(text: string): Axis {
 
 function listValues(field: Field, text: string): unknown[] {
   const parts = splitList(text);
-  if (parts.some((part) => /^0\d/.test(part))) refuse("must be comma-separated, without commas inside numbers", text);
+  if (parts.some((part) => /^0\d/.test(part)))
+    throwInvalidValue("must be comma-separated, without commas inside numbers", text);
   if (field.type === "number" && isUnclear(field, text))
     throw new Error(
       `is ambiguous: write ${text.replaceAll(",", "")} for one number, or "${parts.join(", ")}" for a list`
     );
-  return parts.map((part) => accepted(parseField(field, part)));
+  return parts.map((part) => valueOrThrow(parseField(field, part)));
 }
 
 /** Whether commas may as well stand between thousands: 1,500 may, and 100,200 only where so much is taken. */
@@ -106,23 +107,24 @@ const MOST_ROOTS = 1_000;
 function rangeValues(field: NumberField, text: string) {
   const [, low, high, spacing = "lin", points] = RANGE.exec(text) ?? [];
   if (low === undefined || high === undefined)
-    refuse("must be a list such as 1,2,3 or a range such as 1..100, 1..100/lin10 or 1..100/log10", text);
+    throwInvalidValue("must be a list such as 1,2,3 or a range such as 1..100, 1..100/lin10 or 1..100/log10", text);
   const [from, to, isLog] = [endOf(field, low), endOf(field, high), spacing === "log"];
-  if (points === undefined && !field.whole) refuse(`must include the number of points, such as ${text}/10`, text);
-  if (from > to) refuse("must be an ascending range, such as 1..100", text);
-  if (isLog && from === 0) refuse("must start above 0 for a logarithmic range, such as 1..100/log10", text);
+  if (points === undefined && !field.whole)
+    throwInvalidValue(`must include the number of points, such as ${text}/10`, text);
+  if (from > to) throwInvalidValue("must be an ascending range, such as 1..100", text);
+  if (isLog && from === 0) throwInvalidValue("must start above 0 for a logarithmic range, such as 1..100/log10", text);
   const asked = Number(points ?? to - from + 1);
   const [least, most] = [from === to ? 1 : 2, isLog ? MOST_ROOTS : MOST_SCENARIOS];
   if (asked < least || asked > most)
-    refuse(`must have ${least} to ${most} points in a ${isLog ? "logarithmic" : "linear"} range`, text);
+    throwInvalidValue(`must have ${least} to ${most} points in a ${isLog ? "logarithmic" : "linear"} range`, text);
   const values = asked === 1 ? [from] : spacedPoints(from, to, asked, spacing as Spacing, field.whole ? 0 : DECIMALS);
   return {values, asked};
 }
 
 function endOf(field: NumberField, text: string): number {
-  const value = accepted(parseField(field, text.trim()));
+  const value = valueOrThrow(parseField(field, text.trim()));
   if (typeof value === "number" && value === Number(value.toFixed(DECIMALS))) return value;
-  return refuse(`must have at most ${DECIMALS} decimal places at each end of a range`, text);
+  return throwInvalidValue(`must have at most ${DECIMALS} decimal places at each end of a range`, text);
 }
 
 type Spacing = "lin" | "log";

@@ -1,14 +1,14 @@
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
-import {inNumbers} from "../model/value.js";
+import {evaluateAsNumbers} from "../model/value.js";
 import {type Plan, plan, withCost} from "../plan/plan.js";
 import {type FieldKey, fieldKeys, fields, flagOf, type ScenarioInput} from "../scenario/fields.js";
 import {fieldText} from "../scenario/link.js";
 import {bookOfScenario, completeScenario, problemText, scenarioProblem} from "../scenario/scenario.js";
 import {type Columns, rangesOf, recordOf} from "../text/columns.js";
 import {BYTE_ORDER_MARK, type Cell, formatCsvLine} from "../text/format.js";
-import {refuse} from "../text/parse.js";
+import {throwInvalidValue} from "../text/parse.js";
 import {type Grid, gridSize, MOST_SCENARIOS, pointsAt, scenarioAt} from "./grid.js";
 
 export interface Sweep {
@@ -154,7 +154,7 @@ export function planner({prices: _, ...bare}: Catalog, books: PriceBooks): (inpu
     const key = JSON.stringify(physical);
     if (sized?.key !== key) sized = {key, plan: plan(physical, bare)};
     const {plan: unpriced} = sized;
-    return inNumbers(() => withCost(unpriced, scenario, catalog));
+    return evaluateAsNumbers(() => withCost(unpriced, scenario, catalog));
   };
 }
 
@@ -169,7 +169,7 @@ export const whole: Shard = {index: 1, of: 1};
 export function parseShard(text: string): Shard {
   const [, index = 0, of = 0] = /^(\d+)\/(\d+)$/.exec(text.trim())?.map(Number) ?? [];
   if (index >= 1 && index <= of && of <= MOST_SCENARIOS) return {index, of};
-  return refuse(`must be i/n, such as 2/4, with integers 1 ≤ i ≤ n ≤ ${MOST_SCENARIOS}`, text);
+  return throwInvalidValue(`must be i/n, such as 2/4, with integers 1 ≤ i ≤ n ≤ ${MOST_SCENARIOS}`, text);
 }
 
 /** The places from `from` up to, but without, `to` that a shard has of so many: sizes differ by one at most. */

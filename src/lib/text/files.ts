@@ -5,10 +5,10 @@ export interface FileTable {
 }
 
 /** The largest file that is read, fifty times what the largest provider ships as its manifest. */
-export const MOST_FILE_BYTES = 64_000_000;
+export const MAX_FILE_BYTES = 64_000_000;
 
 /** What is wrong with the size of a file, or undefined. Infinity is that of a stream which was not read to its end. */
-export function sizeProblem(bytes: number, most = MOST_FILE_BYTES): string | undefined {
+export function sizeProblem(bytes: number, most = MAX_FILE_BYTES): string | undefined {
   if (bytes <= most) return undefined;
   const isKnown = Number.isFinite(bytes) && megabytes(bytes) !== megabytes(most);
   return `must be at most ${megabytes(most)}${isKnown ? `, got ${megabytes(bytes)}` : ""}`;

@@ -2,7 +2,7 @@ import {formatList, formatNumber} from "./format.js";
 
 /** What stands in a place of a text: a number, a word or a list; `true` writes nothing, and says that something holds. */
 export type Filling = string | number | boolean | readonly string[] | null | undefined;
-export type Fillings = Readonly<Record<string, Filling>>;
+export type MessageParams = Readonly<Record<string, Filling>>;
 
 /**
  * A text with its places filled. `{machines}` is a number, a word or a list, `{clusters cluster is|clusters are}` goes on
@@ -12,8 +12,8 @@ export type Fillings = Readonly<Record<string, Filling>>;
  *
  * @throws Error that names a place for which nothing is given
  */
-export function fill(text: string, fillings: Fillings): string {
-  return inPieces(text, (name) => fillings[name])
+export function renderMessage(text: string, fillings: MessageParams): string {
+  return renderMessageParts(text, (name) => fillings[name])
     .map((piece) => piece.text)
     .join("");
 }
@@ -24,7 +24,7 @@ export interface Piece {
   readonly name?: string;
 }
 
-export function inPieces(text: string, fillingOf: (name: string) => Filling): Piece[] {
+export function renderMessageParts(text: string, fillingOf: (name: string) => Filling): Piece[] {
   const isFilled = (part: string) => [...part.matchAll(places)].every(([, name = ""]) => hasContent(fillingOf(name)));
   const known = text.replace(/\[([^\]]*)\]/g, (_, part: string) =>
     part.includes("&")

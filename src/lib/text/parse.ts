@@ -19,7 +19,7 @@ export function plainText(text: string): string {
     .trim();
 }
 
-export const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
+export const errorMessage = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
@@ -134,7 +134,7 @@ export function versionNamed<T extends string>(text: string, known: readonly T[]
 
 const VERSION = /^v?(\d+\.\d+)(\.\d+)?(?:[-+][\w.+-]*)?$/i;
 
-export function jsonOrNothing(text: string): unknown {
+export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -148,24 +148,24 @@ const DEEPEST = 100;
 export function parseJson(text: string): unknown {
   if (text.trim() === "") throw new Error("is empty");
   if (bracketsAt(text, 0).deepest > DEEPEST) throw new Error(`exceeds the maximum JSON nesting depth of ${DEEPEST}`);
-  return naming("is not valid JSON:", () => JSON.parse(text));
+  return withErrorPrefix("is not valid JSON:", () => JSON.parse(text));
 }
 
 /** Puts a flag, a file or a place in front of what is wrong with it; nothing where the name is empty. */
-export function naming<Value>(name: string, read: () => Value): Value {
+export function withErrorPrefix<Value>(name: string, read: () => Value): Value {
   try {
     return read();
   } catch (error) {
-    throw name ? new Error(`${name} ${messageOf(error)}`) : error;
+    throw name ? new Error(`${name} ${errorMessage(error)}`) : error;
   }
 }
 
-export function accepted<Value>(read: {readonly value: Value} | {readonly problem: string}): Value {
+export function valueOrThrow<Value>(read: {readonly value: Value} | {readonly problem: string}): Value {
   if ("problem" in read) throw new Error(read.problem);
   return read.value;
 }
 
-export function refuse(takes: string, given: unknown): never {
+export function throwInvalidValue(takes: string, given: unknown): never {
   throw new Error(`${takes}, got ${JSON.stringify(given)}`);
 }
 

@@ -1,7 +1,7 @@
 /** Says which inputs of a running cluster's plan were assumed, so that nobody mistakes them for measurements. */
 
 import {factsOf} from "../catalog/vocabulary.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {CORE, type OwnCluster} from "./cluster.js";
 import type {VerifyTexts} from "./tables.js";
@@ -22,12 +22,13 @@ export function describeAssumptions(
   const deployments = snapshot?.objects.get(`machinedeployments.${CORE}`) ?? 0;
   const sentences: string[] = [];
 
-  if (!known.provider) sentences.push(say(texts, "assumed/provider", {provider: factsOf(scenario.provider).name}));
+  if (!known.provider)
+    sentences.push(formatMessage(texts, "assumed/provider", {provider: factsOf(scenario.provider).name}));
   if (known.clusters && !known.machines && !known.classes?.length)
-    sentences.push(say(texts, "assumed/machines", {machines: scenario.machines, pools}));
+    sentences.push(formatMessage(texts, "assumed/machines", {machines: scenario.machines, pools}));
   if (pools && deployments) {
     const asPools = scenario.workersIn !== "machine-deployments";
-    sentences.push(say(texts, "assumed/worker-groups", {pools, deployments, asPools}));
+    sentences.push(formatMessage(texts, "assumed/worker-groups", {pools, deployments, asPools}));
   }
   return sentences;
 }

@@ -4,7 +4,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {minorOf} from "../catalog/versions.js";
 import {factsOf, measurableFigures, type PlatformId} from "../catalog/vocabulary.js";
 import {ruleRow} from "../model/rows.js";
-import {largestManaged, plan} from "../plan/plan.js";
+import {largestClusterDemand, plan} from "../plan/plan.js";
 import {capiVersions, fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
 import {scenarioProblem} from "../scenario/scenario.js";
 import type {OwnNodes} from "../sizing/own-nodes.js";
@@ -240,7 +240,7 @@ export function scenarioOf(own: OwnCluster, queries: readonly Query[], catalog: 
     ...(input.clusters && {workloadClusters: Math.min(input.clusters, fields.ownNodes.max)})
   };
   const found = {...input, ...softwareOf(own, input), ...(Object.keys(ownNodes).length && {ownNodes})};
-  const modelled = largestManaged(plan(found, catalog));
+  const modelled = largestClusterDemand(plan(found, catalog));
   const measured = measurableFigures.flatMap((key): [string, number][] => {
     const value = values.find(({query}) => query.figure === key)?.value;
     return value && modelled ? [[key, Number((value / modelled[key].likely).toPrecision(5))]] : [];

@@ -1,6 +1,6 @@
 import type {Catalog} from "../catalog/tables.js";
 import {certain, type Estimate} from "../model/estimates.js";
-import {largestManaged, type Plan} from "../plan/plan.js";
+import {largestClusterDemand, type Plan} from "../plan/plan.js";
 import type {Demand} from "../sizing/demand.js";
 import {type MeasuredValue, measuredBounds, measuredLimits, measuredValues} from "./limits.js";
 import {answersOfList, type ObjectList, storedByKind} from "./objects.js";
@@ -26,7 +26,7 @@ export type ComparedKind = MeasuredAgainst["kinds"][number];
 export function measuredAgainst(plan: Plan, answers: readonly Answers[], against: Against, list?: ObjectList) {
   const {catalog, queries, managementCluster: named} = against;
   const ids = plan.demand.managementClusters.map(({id}) => id);
-  const demand = named === undefined ? largestManaged(plan) : plan.demand.managementClusters[ids.indexOf(named)];
+  const demand = named === undefined ? largestClusterDemand(plan) : plan.demand.managementClusters[ids.indexOf(named)];
   const known = `${ids.slice(0, 5).join(", ")}${ids.length > 5 ? " and others" : ""}`;
   if (!demand) throw new Error(`management cluster ${JSON.stringify(named)} is not in the plan. The plan has ${known}`);
   const counted = list && answersOfList(list);

@@ -1,6 +1,6 @@
 import type {Catalog} from "../catalog/tables.js";
 import type {Estimate} from "../model/estimates.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 
 export interface Evidence extends Estimate {
   readonly id: string;
@@ -34,7 +34,7 @@ export function tallySentence(
   const count = (standing: Evidence["checks"]) => rows.filter(({checks}) => checks === standing).length;
   const ranges = rows.filter(({checks, within}) => checks === "checked" && within !== null);
   const within = ranges.filter((row) => row.within).length;
-  return say(catalog, "tally", {
+  return formatMessage(catalog, "tally", {
     within,
     ranges: ranges.length,
     single: count("checked") - ranges.length || undefined,

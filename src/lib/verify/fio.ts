@@ -1,11 +1,11 @@
 import {greatest, groups, least} from "d3-array";
 import type {FioOption} from "../catalog/operations-schemas.js";
 import {metricLabels} from "../catalog/vocabulary.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import type {Plan} from "../plan/plan.js";
 import {targetPath, targetValue} from "../sizing/targets.js";
 import {formatList} from "../text/format.js";
-import {isObject, naming} from "../text/parse.js";
+import {isObject, withErrorPrefix} from "../text/parse.js";
 import {checkValue} from "./limits.js";
 import {type JsonDocument, numberOf, readDocuments} from "./result-file.js";
 import type {VerifyTexts} from "./tables.js";
@@ -56,7 +56,7 @@ export function readFio(text: string, file = "") {
   return results.map((result, index) => {
     const own = results.length > 1 ? result.host || `result ${index + 1}` : "";
     const name = [file, own].filter(Boolean).join(", ");
-    return {name, ...naming(own && `${own}:`, () => readNode(result))};
+    return {name, ...withErrorPrefix(own && `${own}:`, () => readNode(result))};
   });
 }
 
@@ -218,7 +218,7 @@ export function checkFio(results: readonly FioResult[], {targets}: Plan, texts: 
     const row = {id: metric, label: metricLabels[metric], unit: "IOPS", atLeast: true, ...more};
     return [checkValue({...row, measured, why, target, explain: targetPath(found)})];
   };
-  const worstWords = (count: number, name = "") => (count > 1 ? say(texts, "fio/worst", {count, name}) : "");
+  const worstWords = (count: number, name = "") => (count > 1 ? formatMessage(texts, "fio/worst", {count, name}) : "");
   const isOneNode = new Set(results.map(({name}) => name)).size === 1;
   const jobs = results.flatMap(({name, wal}) =>
     wal.map((job) => ({...job, name: isOneNode ? `job ${job.name}` : name}))
@@ -226,19 +226,21 @@ export function checkFio(results: readonly FioResult[], {targets}: Plan, texts: 
   const [slowest, fewest] = [greatest(jobs, p99Of), least(jobs, ({iops}) => iops)];
   const flushes = [99, ...shown].flatMap((percent) => {
     const {ms} = slowest?.percentiles.find((one) => one.percent === percent) ?? {};
-    const why = percent === 99 ? worstWords(jobs.length, slowest?.name) : percent > 99 ? say(texts, "fio/tail") : "";
+    const why =
+      percent === 99 ? worstWords(jobs.length, slowest?.name) : percent > 99 ? formatMessage(texts, "fio/tail") : "";
     const row = {id: `fsync-p${percent}`, label: `fdatasync p${percent}`, unit: "ms", atLeast: false};
     return ms === undefined ? [] : held("fsync-p99", ms, why, {...row, decides: percent === 99});
   });
   const parallel = results.flatMap(({name, concurrent}) => (concurrent ? {name, iops: concurrent.iops} : []));
   const [weakest, without] = [least(parallel, ({iops}) => iops), results.length - parallel.length];
-  const told = results.length > 1 && weakest ? say(texts, "fio/worst", {count: parallel.length, ...weakest}) : "";
+  const told =
+    results.length > 1 && weakest ? formatMessage(texts, "fio/worst", {count: parallel.length, ...weakest}) : "";
   // where a node has no such job, the others can miss the target but not keep it
   const concurrent = held("iops", weakest?.iops ?? null, told).filter(({status}) => !without || status === "fail");
   const rows = [
     ...flushes,
     ...(fewest ? held("sequential-iops", fewest.iops, worstWords(jobs.length, fewest.name)) : []),
-    ...(concurrent.length ? concurrent : held("iops", null, say(texts, "fio/one-by-one", {without})))
+    ...(concurrent.length ? concurrent : held("iops", null, formatMessage(texts, "fio/one-by-one", {without})))
   ];
   return {
     rows,
@@ -252,7 +254,7 @@ function notesOf(results: readonly FioResult[], texts: VerifyTexts): string[] {
   const all = results.flatMap(({name, wal, leftOut}) => {
     const notes = [
       ...wal.flatMap((job) => notesOfJob(job, texts)),
-      ...leftOut.map((job) => say(texts, "fio/left-out", {job}))
+      ...leftOut.map((job) => formatMessage(texts, "fio/left-out", {job}))
     ];
     return Array.from(new Set(notes), (note) => ({name, note}));
   });
@@ -264,9 +266,9 @@ function notesOf(results: readonly FioResult[], texts: VerifyTexts): string[] {
 function notesOfJob({name, evidence, percentiles, writers, writes}: WalJob, texts: VerifyTexts): string[] {
   const median = percentiles.find(({percent}) => percent === 50);
   return [
-    say(texts, "fio/flushed", {name, ...evidence}),
-    ...(writers > 1 ? [say(texts, "fio/writers", {writers})] : []),
-    ...(writes < FEWEST_WRITES ? [say(texts, "fio/few", {writes, above: Math.ceil(writes / 100)})] : []),
-    ...(median && median.ms < MEMORY_MS ? [say(texts, "fio/memory", {ms: String(MEMORY_MS)})] : [])
+    formatMessage(texts, "fio/flushed", {name, ...evidence}),
+    ...(writers > 1 ? [formatMessage(texts, "fio/writers", {writers})] : []),
+    ...(writes < FEWEST_WRITES ? [formatMessage(texts, "fio/few", {writes, above: Math.ceil(writes / 100)})] : []),
+    ...(median && median.ms < MEMORY_MS ? [formatMessage(texts, "fio/memory", {ms: String(MEMORY_MS)})] : [])
   ];
 }

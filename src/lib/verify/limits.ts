@@ -3,13 +3,13 @@ import type {Query} from "../catalog/operations-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {Manager} from "../catalog/vocabulary.js";
 import {certain} from "../model/estimates.js";
-import {say} from "../model/say.js";
-import {figure, inNumbers} from "../model/value.js";
+import {formatMessage} from "../model/say.js";
+import {evaluateAsNumbers, figure} from "../model/value.js";
 import type {Plan, PlanValues} from "../plan/plan.js";
-import {type Context, contextOf} from "../sizing/context.js";
+import {createSizingContext, type SizingContext} from "../sizing/context.js";
 import type {Demand} from "../sizing/demand.js";
 import {percentOfGib} from "../sizing/demand.js";
-import {objectsAgainstRun, type SizedNodes, usesOf} from "../sizing/limit-use.js";
+import {limitUsage, objectsAgainstRun, type SizedNodes} from "../sizing/limit-use.js";
 import {type Limit, type LimitUse, limitsOf, limitUseOf, withFixedNodes} from "../sizing/limits.js";
 import {ownNodesOf, rowOf} from "../sizing/own-nodes.js";
 import {targetPath, targetValue} from "../sizing/targets.js";
@@ -37,9 +37,9 @@ export function measuredLimits(
   const rows = own.length ? own : plannedNodes(plan, demand.id);
   const replaced = withMeasured(demand, values);
   const known = new Set(values.flatMap(({query, value}) => (value !== null && query.limit ? [query.limit] : [])));
-  return inNumbers(() => {
-    const context = contextOf(withFixedNodes(plan.scenario), catalog);
-    const planned = usesOf({demand: replaced, rows, layout, shards, fleetTier: plan.tier.id, context});
+  return evaluateAsNumbers(() => {
+    const context = createSizingContext(withFixedNodes(plan.scenario), catalog);
+    const planned = limitUsage({demand: replaced, rows, layout, shards, fleetTier: plan.tier.id, context});
     const uses = planned
       .filter(({row}) => known.has(row.id))
       .flatMap((use) =>
@@ -51,7 +51,7 @@ export function measuredLimits(
   });
 }
 
-function measuredUse(use: LimitUse, values: readonly MeasuredValue[], context: Context) {
+function measuredUse(use: LimitUse, values: readonly MeasuredValue[], context: SizingContext) {
   const {id} = use.row;
   if (!counted.includes(id)) return [use];
   const found = values.find(({query}) => query.limit === id);
@@ -67,11 +67,15 @@ function quotaThere(values: readonly MeasuredValue[], {scenario, targets}: Plan,
   const planned = targetValue(targets, "quota") ?? 0;
   const quota = own || planned;
   const share = (targetValue(targets, "quota-alarm") ?? 0) / planned;
-  const by = say(texts, own ? "quota/yours" : "quota/unread", {quota, share: formatPercent(share)});
+  const by = formatMessage(texts, own ? "quota/yours" : "quota/unread", {quota, share: formatPercent(share)});
   return {quota, alarm: share * quota, by};
 }
 
-function ofQuota({demand, row}: LimitUse, {quota, by}: ReturnType<typeof quotaThere>, context: Context): LimitUse {
+function ofQuota(
+  {demand, row}: LimitUse,
+  {quota, by}: ReturnType<typeof quotaThere>,
+  context: SizingContext
+): LimitUse {
   const alarm = figure("Quota alert threshold", "MB", percentOfGib, context.rule("quota-alarm"), quota);
   return limitUseOf(row.id, demand, alarm, "MB", context, {said: {by, sentence: `${row.sentence} (${by})`}});
 }
@@ -134,12 +138,12 @@ export function measuredBounds(values: readonly MeasuredValue[], plan: Plan, cat
       );
     }
     const {alert, most} = query.alertBound ?? {};
-    if (most !== undefined) alerts.push(held({target: most}, say(texts, "alert", {of, alert})));
+    if (most !== undefined) alerts.push(held({target: most}, formatMessage(texts, "alert", {of, alert})));
     const check = catalog.rolloutChecks.find(({id}) => id === query.check);
     if (!check) continue;
     const {id, label, unit, tight, loose} = check;
     const isTolerated = value !== null && value > tight && value <= loose;
-    const why = isTolerated ? say(texts, "looser", {of, loose}) : of;
+    const why = isTolerated ? formatMessage(texts, "looser", {of, loose}) : of;
     checks.push(held({id, label, unit, target: tight, decides: false, isTolerated}, why));
   }
   return {targets: [...targets, ...alerts], checks};

@@ -1,6 +1,6 @@
 import {sort} from "d3-array";
-import {say} from "../model/say.js";
-import {naming} from "../text/parse.js";
+import {formatMessage} from "../model/say.js";
+import {withErrorPrefix} from "../text/parse.js";
 import {readCluster} from "./cluster.js";
 import type {VerifyTexts} from "./tables.js";
 
@@ -19,7 +19,7 @@ export type Look = ReturnType<typeof readLooks>[number];
 export function readLooks({name, text}: TextFile) {
   const parts = text.split(/(?<=^end \d+\s+)(?=headroom-cluster )/m);
   const called = (index: number) => (parts.length > 1 ? `snapshot ${index + 1} of ${parts.length}:` : "");
-  return parts.map((part, index) => ({...naming(called(index), () => readCluster(part)), file: name}));
+  return parts.map((part, index) => ({...withErrorPrefix(called(index), () => readCluster(part)), file: name}));
 }
 
 /** Without fingerprints, clusters that have no provider of infrastructure in common are taken for two. */
@@ -44,8 +44,13 @@ export function seriesOf(given: readonly Look[], texts: VerifyTexts) {
   const notes = own.flatMap((look) => {
     const same = look.taken && looks.find(({taken}) => taken === look.taken)?.file;
     if (looks.includes(look)) return [];
-    return say(texts, `looks/${same ? "twice" : "undated"}`, {file: look.file, same: same !== look.file && same});
+    return formatMessage(texts, `looks/${same ? "twice" : "undated"}`, {
+      file: look.file,
+      same: same !== look.file && same
+    });
   });
-  const mixed = other ? say(texts, "looks/mixed", {one: other.file, other: other.file !== last.file && last.file}) : "";
+  const mixed = other
+    ? formatMessage(texts, "looks/mixed", {one: other.file, other: other.file !== last.file && last.file})
+    : "";
   return {looks, notes: [...new Set(notes)], mixed};
 }

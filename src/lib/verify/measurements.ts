@@ -1,7 +1,7 @@
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import type {Plan} from "../plan/plan.js";
 import {parseScenarioFile} from "../scenario/file.js";
-import {messageOf} from "../text/parse.js";
+import {errorMessage} from "../text/parse.js";
 import type {OwnCluster} from "./cluster.js";
 import {type Against, measuredAgainst} from "./compare.js";
 import {checkFio, type FioResult, readFio} from "./fio.js";
@@ -38,7 +38,7 @@ export function readMeasurements(files: readonly TextFile[], tables: Pick<Verify
       try {
         return kindOf(file) === kind ? parse(file) : [];
       } catch (error) {
-        problems.push(`${file.name}: ${messageOf(error)}`);
+        problems.push(`${file.name}: ${errorMessage(error)}`);
         return [];
       }
     });
@@ -46,13 +46,13 @@ export function readMeasurements(files: readonly TextFile[], tables: Pick<Verify
   };
   const {looks, notes, mixed} = seriesOf(read("looks", readLooks) ?? [], tables);
   const foreign = read("foreign", ({name}) => [name]);
-  if (foreign) problems.push(say(tables, "foreign", {foreign}));
+  if (foreign) problems.push(formatMessage(tables, "foreign", {foreign}));
   return {
     ...{looks, own: looks.at(-1), madeBy: read("plan", ({text}) => [parseScenarioFile(text).input])?.at(-1)},
     fio: read("fio", ({name, text}) => readFio(text, files.length > 1 ? name : "")),
     lists: read("lists", ({text}) => readObjectLists(text)),
     answers: read("answers", ({name, text}) => readPrometheus(text, tables.queries, name)),
-    problems: [...problems, ...(mixed ? [say(tables, "looks/kept", {mixed})] : []), ...notes]
+    problems: [...problems, ...(mixed ? [formatMessage(tables, "looks/kept", {mixed})] : []), ...notes]
   };
 }
 

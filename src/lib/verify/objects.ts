@@ -1,7 +1,7 @@
 import {flatGroup, groups, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import type {Provider} from "../catalog/vocabulary.js";
-import {inNumbers, type Numbers} from "../model/value.js";
+import {type Evaluated, evaluateAsNumbers} from "../model/value.js";
 import type {ClusterLoad} from "../sizing/context.js";
 import {bytesOfKind, kindsOf, unitsOf} from "../sizing/context.js";
 import {formatCount} from "../text/format.js";
@@ -164,8 +164,8 @@ export function answersOfList({kinds, controlPlaneMachines}: ObjectList): Answer
 }
 
 /** What a management cluster stores, type by type, the largest first: which kind fills the database. */
-export function storedByKind(load: Numbers<ClusterLoad>, provider: Provider, catalog: Pick<Catalog, "objectKinds">) {
-  const units = inNumbers(() => unitsOf(load));
+export function storedByKind(load: Evaluated<ClusterLoad>, provider: Provider, catalog: Pick<Catalog, "objectKinds">) {
+  const units = evaluateAsNumbers(() => unitsOf(load));
   const stored = kindsOf(catalog, provider).filter(({per}) => units[per] !== undefined);
   const countOf = ({count, per}: (typeof stored)[number]) => count * (units[per] ?? 0);
   const kinds = groups(stored, ({type}) => type).map(([type, rows]) => ({

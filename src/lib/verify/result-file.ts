@@ -1,5 +1,5 @@
-import {MOST_FILE_BYTES, sizeProblem} from "../text/files.js";
-import {isObject, jsonInText, messageOf} from "../text/parse.js";
+import {MAX_FILE_BYTES, sizeProblem} from "../text/files.js";
+import {errorMessage, isObject, jsonInText} from "../text/parse.js";
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
@@ -20,7 +20,7 @@ export type JsonDocument = JsonObject | readonly unknown[];
  *
  * @throws Error with one line of what is wrong: too large, empty, cut off, NaN, no JSON, or a key that no such file has
  */
-export function readDocuments(text: string, {most = MOST_FILE_BYTES, instead, key}: Reading): JsonDocument[] {
+export function readDocuments(text: string, {most = MAX_FILE_BYTES, instead, key}: Reading): JsonDocument[] {
   const whole = textOf(text, most, instead);
   const found = jsonInText(whole);
   if (found.length < 2) return [readDocument(found[0] ?? whole, instead)];
@@ -30,7 +30,7 @@ export function readDocuments(text: string, {most = MOST_FILE_BYTES, instead, ke
       return Array.isArray(document) && !document.some(isObject) ? [] : [document]; // "[1]" is a line of a shell
     } catch (error) {
       if (!json.includes(`"${key}"`)) return [];
-      throw new Error(`result ${index + 1} of ${found.length}: ${messageOf(error)}`);
+      throw new Error(`result ${index + 1} of ${found.length}: ${errorMessage(error)}`);
     }
   });
   return documents.length ? documents : [readDocument(found.at(-1) ?? whole, instead)];

@@ -1,5 +1,5 @@
 import {providerWords, unknownProvider} from "../catalog/vocabulary.js";
-import {say} from "../model/say.js";
+import {formatMessage} from "../model/say.js";
 import type {Plan} from "../plan/plan.js";
 import {type FieldKey, fields, type ScenarioInput} from "../scenario/fields.js";
 import {checkField} from "../scenario/parse.js";
@@ -31,7 +31,7 @@ interface Readings {
 export function readSentence(read: Readings, texts: VerifyTexts): string {
   const {cluster, fio, prometheus, objects} = read;
   if (!cluster && !fio && !prometheus && !objects) return "";
-  return say(texts, "read", {...read, isSeveral: fio > 1 || prometheus > 1});
+  return formatMessage(texts, "read", {...read, isSeveral: fio > 1 || prometheus > 1});
 }
 
 /** What the results miss: targets, and hard limits that are over; in words, none where all is kept. */
@@ -55,7 +55,7 @@ export function verdict(plan: Plan, results: Results, texts: VerifyTexts): strin
   const hard = hardLimits(results).length;
   const isHeld = missed || targets || hard;
   if (!isHeld) return beyond || compared(results, texts);
-  const held = missed ? say(texts, "missed", {missed}) : say(texts, "met", {targets, hard, open});
+  const held = missed ? formatMessage(texts, "missed", {missed}) : formatMessage(texts, "met", {targets, hard, open});
   return [held, beyond].filter(Boolean).join(" ");
 }
 
@@ -74,7 +74,7 @@ function beyondAdvice({measured}: Results, texts: VerifyTexts): string {
     ({id, status, isTolerated}) => status === "fail" && !isTolerated && !told.some(({query}) => query.check === id)
   );
   const beyond = [...over.map(limitUsed), ...stops.map((stop) => missWords(stop, texts))].join("; ");
-  return beyond && say(texts, "beyond", {beyond});
+  return beyond && formatMessage(texts, "beyond", {beyond});
 }
 
 function hardLimits({measured}: Results): readonly Limit[] {
@@ -95,19 +95,24 @@ function compared({measured}: Results, texts: VerifyTexts): string {
   const bounds = (measured?.checks ?? []).filter(isMeasured).length;
   const inside = figures.filter(({place}) => place === "inside").length;
   const id = figures.length ? "expected" : bounds ? "bounds" : "nothing";
-  return say(texts, id, {bounds, inside, figures: figures.length});
+  return formatMessage(texts, id, {bounds, inside, figures: figures.length});
 }
 
 function goals({targets}: Plan, texts: VerifyTexts): string {
   const [fsync, sequential, iops] = (["fsync-p99", "sequential-iops", "iops"] as const).map((metric) =>
     targetValue(targets, metric)
   );
-  return say(texts, "goals", {fsync, sequential, iops});
+  return formatMessage(texts, "goals", {fsync, sequential, iops});
 }
 
 function missWords({label, measured, target, unit, atLeast}: CheckedValue, texts: VerifyTexts): string {
   const withUnit = (value: number): string => formatQuantity(value, unit, formatShort);
-  return say(texts, "miss", {label, atLeast, measured: withUnit(measured ?? Number.NaN), target: withUnit(target)});
+  return formatMessage(texts, "miss", {
+    label,
+    atLeast,
+    measured: withUnit(measured ?? Number.NaN),
+    target: withUnit(target)
+  });
 }
 
 /** The inputs of a scenario as they were measured: the fleet is then the one management cluster that was. */

@@ -6,8 +6,8 @@ import {paymentsOf} from "../cost/cost.js";
 import type {Bought} from "../cost/hardware.js";
 import {costInput, nearestPlace, type Pricing} from "../cost/pricing.js";
 import {coresOf, overcommitOf} from "../cost/virtual-machines.js";
-import {say} from "../model/say.js";
-import {inNumbers, type Numbers} from "../model/value.js";
+import {formatMessage} from "../model/say.js";
+import {type Evaluated, evaluateAsNumbers} from "../model/value.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {Region} from "../scenario/field-kinds.js";
 import type {ScenarioInput} from "../scenario/fields.js";
@@ -64,7 +64,7 @@ export function metricsCompared({scenario}: Pick<Plan, "scenario">, catalog: Cat
     plan({...scenario, centraliseMetrics, managedMetrics}, catalog).cost?.month.plan ?? 0;
   const none = usd(false, false);
   const [own, managed] = [usd(true, false), usd(false, true)].map((month) => Math.round(month - none));
-  return say(catalog, "metrics-offer", {own, managed, book: priceBookNames[scenario.priceBook]});
+  return formatMessage(catalog, "metrics-offer", {own, managed, book: priceBookNames[scenario.priceBook]});
 }
 
 /**
@@ -85,10 +85,13 @@ function priceRegionIn(book: PriceBook, named: string, books: readonly PriceBook
 }
 
 /** Hardware threads that are paid for: those of a cloud's instances and of new hosts, or the plan's part of hosts that are there. */
-function hardwareThreads({orders, lines}: Pick<Bought, "orders" | "lines">, pricing: Numbers<Pricing>): number {
+function hardwareThreads({orders, lines}: Pick<Bought, "orders" | "lines">, pricing: Evaluated<Pricing>): number {
   const {book, scenario} = pricing;
   if (book.id !== "onprem") return sum(orders, ({count, cores}) => count.plan * cores);
-  const [each, shared] = inNumbers(() => [costInput("onprem/threads-per-core", pricing), overcommitOf(pricing)]);
+  const [each, shared] = evaluateAsNumbers(() => [
+    costInput("onprem/threads-per-core", pricing),
+    overcommitOf(pricing)
+  ]);
   if (scenario.hosts === "new") return sum(orders, ({count, cores}) => count.plan * cores) * each;
   return sum(lines, (line) => line.count.plan * coresOf(line, line.vcpu.plan, shared)) * each;
 }

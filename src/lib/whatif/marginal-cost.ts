@@ -3,7 +3,7 @@
 import type {Catalog} from "../catalog/tables.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {fields, type ScenarioInput} from "../scenario/fields.js";
-import {atClusters} from "../sizing/management.js";
+import {scaleScenario} from "../sizing/management.js";
 
 const NEXT_CLUSTERS = 100;
 
@@ -23,7 +23,7 @@ export interface MarginalCost {
 /** Returns the cost of the next 100 clusters of the same size, or `undefined` without prices or at the largest fleet size. */
 export function computeMarginalCost(input: ScenarioInput, catalog: Catalog): MarginalCost | undefined {
   const current = plan(input, catalog);
-  const planAt = (clusters: number): Plan => plan(atClusters(current.scenario, clusters), catalog);
+  const planAt = (clusters: number): Plan => plan(scaleScenario(current.scenario, clusters), catalog);
 
   const from = current.scenario.clusters;
   const to = Math.min(fields.clusters.max, from + NEXT_CLUSTERS);

@@ -1,10 +1,10 @@
 import type {Catalog, Reference} from "../catalog/tables.js";
 import {type Estimate, eachLevel} from "../model/estimates.js";
-import {formulaIn, type Rule} from "../model/formula.js";
-import {once} from "../model/once.js";
+import {type Formula, formulaFromTemplate} from "../model/formula.js";
+import {memoize} from "../model/once.js";
 import {rowById} from "../model/rows.js";
 import {ceilingOfRatio} from "../model/sums.js";
-import {estimateOf, figure, fromScenario, fromTable, numberOf, type Term, type Value} from "../model/value.js";
+import {estimateOf, figure, fromScenario, fromTable, numberOf, type Operand, type Value} from "../model/value.js";
 import {rolloutConstant} from "../rollout/groups.js";
 import type {Scenario} from "../scenario/fields.js";
 import {constantOf} from "../sizing/context.js";
@@ -28,21 +28,21 @@ const CLASSES = "upstream/etcd-hardware-classes.csv";
 
 /** Works out the figures and terms of data/workload/figures.yaml, whose head says how they are written. */
 export function figuresFor(scenario: Scenario, settings: WorkloadSettings, {catalog, reference}: WorkloadTables) {
-  const figureOf = once((id: string): WorkloadFigure => {
+  const figureOf = memoize((id: string): WorkloadFigure => {
     const {field, formula, ...row} = rowById(reference.workloadFigures, id, FIGURES);
     const {label, unit} = field ? fieldOf(field) : row;
     if (field && settings[field as WorkloadKey] !== "auto") return {label, unit, ...estimateOf(termOf(`set:${field}`))};
     const {rule, terms} = readFormula(formula);
     return {label, unit, ...estimateOf(figure(label, unit, rule, ...terms.map(termOf)))};
   });
-  const termOf = (text: string): Term => {
+  const termOf = (text: string): Operand => {
     const [, kind, id = ""] = /^(\w+):(.+)$/.exec(text) ?? [];
     return kind ? entryOf(kinds, kind)(id) : figureOf(text);
   };
   const constant = (id: string) => rowById(reference.workloadConstants, id, CONSTANTS);
   const events = (label: string, term: string) =>
     settings.ownEventsEtcd ? fromScenario("w.ownEventsEtcd", label, "events", 0) : termOf(term);
-  const given: Record<string, () => Term> = {
+  const given: Record<string, () => Operand> = {
     machines: () => fromScenario("machines", "Machines in the fleet", "machines", scenario.machines),
     clusters: () => fromScenario("clusters", "Workload clusters in the fleet", "clusters", scenario.clusters),
     noSpot: () => fromScenario("w.spotShare", "Spot instances (excluded)", "nodes", 0),
@@ -51,7 +51,7 @@ export function figuresFor(scenario: Scenario, settings: WorkloadSettings, {cata
     // an automatic range is as large as the nodes need, and ends where the two prefixes are too far apart
     mostNodes: () => figureOf(settings.podRange === "auto" ? "largestRange" : "addresses.ranges")
   };
-  const kinds: Record<string, (id: string) => Term> = {
+  const kinds: Record<string, (id: string) => Operand> = {
     set: (key) => fromScenario(`w.${key}`, fieldOf(key).label, fieldOf(key).unit, Number(settings[key as WorkloadKey])),
     range: (id) => eachLevel((level) => fromTable(CONSTANTS, constant(id), level)),
     value: (id) => fromTable(CONSTANTS, constant(id), "likely"),
@@ -83,14 +83,14 @@ function etcdClassFor(nodes: WorkloadFigure, {etcdClasses}: Catalog) {
   return rowById(etcdClasses, found?.id ?? "", CLASSES);
 }
 
-const readFormula = once((text: string) => {
+const readFormula = memoize((text: string) => {
   const parts = text.split(/\[[^\]]*\]/);
   const terms = Array.from(text.matchAll(/\[([^\]]*)\]/g), ([, term = ""]) => term);
-  return {rule: rules[parts.join("").trim()] ?? formulaIn(parts), terms};
+  return {rule: rules[parts.join("").trim()] ?? formulaFromTemplate(parts), terms};
 });
 
 /** Minutes at the default pace: up by twice as many or some pods each period, down at once after the window. */
-export const paceByDefault: Rule = {
+export const paceByDefault: Formula = {
   prose: "searched",
   names: ["current replicas", "desired replicas", "pods per period", "period in seconds", "stabilization window"],
   write: (replicas, wanted, pods, seconds, window) =>
@@ -103,4 +103,4 @@ export const paceByDefault: Rule = {
   }
 };
 
-const rules: Readonly<Record<string, Rule>> = {ceilingOfRatio, paceByDefault, samplesGB, memoryForSeries};
+const rules: Readonly<Record<string, Formula>> = {ceilingOfRatio, paceByDefault, samplesGB, memoryForSeries};

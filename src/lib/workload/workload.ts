@@ -3,8 +3,8 @@ import type {Catalog} from "../catalog/tables.js";
 import {limitClasses, limitClassWords} from "../catalog/vocabulary.js";
 import type {Explanation} from "../model/explanation.js";
 import {explaining} from "../model/explanation.js";
-import {say} from "../model/say.js";
-import {estimateOf, figure, inNumbers, type Numbers, numberOf} from "../model/value.js";
+import {formatMessage} from "../model/say.js";
+import {type Evaluated, estimateOf, evaluateAsNumbers, figure, numberOf} from "../model/value.js";
 import {isExplanation} from "../plan/explain.js";
 import type {Plan} from "../plan/plan.js";
 import {statusAt, tightFrom} from "../sizing/limits.js";
@@ -14,7 +14,7 @@ import {figuresFor, type WorkloadTables} from "./figures.js";
 
 /** One workload cluster, from the plan's density or as set. Pure, like the plan itself. */
 export function workload(plan: Plan, input: WorkloadInput, tables: WorkloadTables): Workload {
-  return inNumbers(() => workloadWith(plan, input, tables));
+  return evaluateAsNumbers(() => workloadWith(plan, input, tables));
 }
 
 /** The workload cluster in values; explanations of paths that begin with "workload" are this. */
@@ -38,7 +38,7 @@ export function workloadWith(plan: Plan, input: WorkloadInput, tables: WorkloadT
   };
 }
 
-export type Workload = Numbers<ReturnType<typeof workloadWith>>;
+export type Workload = Evaluated<ReturnType<typeof workloadWith>>;
 
 const likelyIn = ({figures}: Workload, id: string) => figures[id]?.likely ?? Number.NaN;
 
@@ -73,15 +73,15 @@ export function workloadHeadline(workload: Workload, beyond: readonly Beyond[], 
   const tests = beyond.find(({id}) => id === "nodes" || id === "pods");
   const standing = (first?.used.likely ?? 0) < FAR ? "far" : first?.status;
   const said = [
-    say(catalog, `workload/${standing}`, {nodes: likely("cluster.nodes"), over}),
-    say(catalog, "workload/needs", {
+    formatMessage(catalog, `workload/${standing}`, {nodes: likely("cluster.nodes"), over}),
+    formatMessage(catalog, "workload/needs", {
       pods: likely("cluster.pods"),
       apiServers: likely("controlPlane.apiServers"),
       dns: Math.max(likely("dns.replicas"), likely("dns.external")), // the guide's rule is below what was measured
       range: likely("addresses.range")
     }),
     first &&
-      say(catalog, "workload/limit", {
+      formatMessage(catalog, "workload/limit", {
         limit: first.label,
         class: limitClassWords[first.class],
         used: formatPercent(first.used.likely)
@@ -107,5 +107,9 @@ export function beyondMeasured(workload: Workload, {catalog, reference}: Workloa
   ];
   return ranges
     .filter(([, asked, measured]) => asked > measured)
-    .map(([id, asked, measured, source]) => ({id, message: say(catalog, `workload/${id}`, {asked, measured}), source}));
+    .map(([id, asked, measured, source]) => ({
+      id,
+      message: formatMessage(catalog, `workload/${id}`, {asked, measured}),
+      source
+    }));
 }

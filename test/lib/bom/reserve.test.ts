@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
 import {sumLines} from "../../../src/lib/bom/groups.js";
-import {growthOf} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/growth.js";
 import {findReservedPlan} from "../../../src/lib/growth/reserve.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {catalogOf} from "./plans.js";
 
-const forecastOf = (input: ScenarioInput) => growthOf(input, catalogOf(input), "2026-12-21");
+const forecastOf = (input: ScenarioInput) => forecastGrowth(input, catalogOf(input), "2026-12-21");
 
 describe("findReservedPlan()", () => {
   test.each<[string, ScenarioInput]>([

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {formatComparison, parseComparison} from "../../../src/lib/compare/link.js";
-import {asOfVersion, VERSION} from "../../../src/lib/scenario/released.js";
+import {applyLegacyDefaults, VERSION} from "../../../src/lib/scenario/released.js";
 import {changedFields} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
@@ -9,7 +9,7 @@ import {tries} from "../../tries.js";
 
 const read = (query: string) => parseComparison(query, catalog);
 /** What the first version took where a link says nothing; the others named the basis. */
-const first = asOfVersion({}, 1);
+const first = applyLegacyDefaults({}, 1);
 const named = fc
   .tuple(scenario, fc.string({unit: "grapheme", maxLength: 20}))
   .map(([input, name]) => ({...input, name: name.replace(/\p{C}/gu, "").trim()}));

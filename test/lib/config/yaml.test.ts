@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import {filledIn} from "../../../src/lib/config/yaml.js";
+import {renderObjectTemplate} from "../../../src/lib/config/yaml.js";
 
 test("filledIn(template) puts values, lists and phrases in their places, and takes out what has none", () => {
   const template = {
@@ -12,18 +12,18 @@ test("filledIn(template) puts values, lists and phrases in their places, and tak
     empty: {}
   };
   const places = {count: 2, flags: ["--a", "--b"], shards: undefined, large: true, small: false};
-  expect(filledIn(template, places)).toEqual({
+  expect(renderObjectTemplate(template, places)).toEqual({
     replicas: 2,
     args: ["query", "--a", "--b"],
     name: "mc-2",
     tier: "2 nodes",
     empty: {}
   });
-  expect(filledIn([{"((if small))": {kind: "Service"}}, "((flags))"], places)).toEqual(["--a", "--b"]);
+  expect(renderObjectTemplate([{"((if small))": {kind: "Service"}}, "((flags))"], places)).toEqual(["--a", "--b"]);
   const pods = [{pod: "a"}, {pod: "b"}];
-  expect(filledIn([{"((each pods))": {name: "((pod))-((count))"}}], {...places, pods})).toEqual([
+  expect(renderObjectTemplate([{"((each pods))": {name: "((pod))-((count))"}}], {...places, pods})).toEqual([
     {name: "a-2"},
     {name: "b-2"}
   ]);
-  expect(() => filledIn("((other))", places)).toThrow("no value for ((other))");
+  expect(() => renderObjectTemplate("((other))", places)).toThrow("no value for ((other))");
 });

@@ -2,19 +2,19 @@ import {expect, test} from "vitest";
 import type {PriceBook} from "../../../src/lib/catalog/price-books.js";
 import {cloudCost} from "../../../src/lib/cost/cloud.js";
 import type {CostLine} from "../../../src/lib/cost/cost.js";
-import type {Payable} from "../../../src/lib/cost/pricing.js";
+import type {CostablePlan} from "../../../src/lib/cost/pricing.js";
 import {toCents} from "../../../src/lib/model/arithmetic.js";
 import type {BillLine} from "../../../src/lib/model/bill.js";
 import type {Range} from "../../../src/lib/model/estimates.js";
-import {inNumbers, type Numbers} from "../../../src/lib/model/value.js";
+import {type Evaluated, evaluateAsNumbers} from "../../../src/lib/model/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {presets} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {aws} from "../../price-books.js";
 
-const costOf = (payable: Numbers<Payable>, book: PriceBook) =>
-  inNumbers(() => cloudCost(payable, {book, scenario: payable.scenario, catalog}));
+const costOf = (payable: Evaluated<CostablePlan>, book: PriceBook) =>
+  evaluateAsNumbers(() => cloudCost(payable, {book, scenario: payable.scenario, catalog}));
 const planned = (input: ScenarioInput, book: PriceBook) => plan({...input, priceBook: book.id}, catalog);
 const cost = (input: ScenarioInput, book: PriceBook) => costOf(planned(input, book), book);
 const same = (value: number): Range => ({low: value, plan: value, high: value});

@@ -10,7 +10,7 @@ import type {CostLineValues, Pricing} from "../../../src/lib/cost/pricing.js";
 import {type HostSize, packHosts, type Vm} from "../../../src/lib/cost/virtual-machines.js";
 import type {BillLine} from "../../../src/lib/model/bill.js";
 import {eachBound} from "../../../src/lib/model/estimates.js";
-import {inNumbers} from "../../../src/lib/model/value.js";
+import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
 import {type Plan, type PlanValues, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {hostBook} from "../../fixtures/host-book.js";
@@ -26,7 +26,7 @@ function pricingOf(planned: Pick<PlanValues, "scenario">, book: PriceBook): Pric
 
 function costOf(input: ScenarioInput, book = onprem) {
   const planned = plan({hosts: "new", ...input}, catalog);
-  return inNumbers(() => hostCost(planned, pricingOf(planned, book)));
+  return evaluateAsNumbers(() => hostCost(planned, pricingOf(planned, book)));
 }
 
 type Sizes = Pick<BillLine, "id" | "role"> & {
@@ -72,7 +72,7 @@ const small = [
 ];
 
 const priced = (planned: Plan, book: PriceBook = hostBook()) =>
-  inNumbers(() => hostCost(planned, pricingOf(planned, book)));
+  evaluateAsNumbers(() => hostCost(planned, pricingOf(planned, book)));
 
 const lineOf = <Line extends CostLineValues>(lines: readonly Line[], id: string) => {
   const found = lines.find((candidate) => candidate.id === id);
@@ -337,7 +337,7 @@ test("allocateHosts() splits what hosts cost by vCPU, memory and disk, to the ce
   const planned = planOf(...small);
   const pricing = pricingOf(planned, hostBook());
   // 24 × 0.031611 + 96 × 0.004237 + 600 × 0.0000548 = 1.198296 of 4.415672 parts of 5,601.53 USD
-  const shares = inNumbers(() => allocateHosts(planned, hostCost(planned, pricing), pricing));
+  const shares = evaluateAsNumbers(() => allocateHosts(planned, hostCost(planned, pricing), pricing));
   expect(shares.map(({line, month}) => [line.id, month.plan])).toEqual([
     ["mc1-control-plane", 1_520.11],
     ["mc1-platform", 4_081.42]

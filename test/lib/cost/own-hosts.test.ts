@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
-import {ownHostsOf, ownHostsWords} from "../../../src/lib/cost/own-hosts.js";
-import {growthOf} from "../../../src/lib/growth/growth.js";
+import {checkExistingHostFit, ownHostsWords} from "../../../src/lib/cost/own-hosts.js";
+import {forecastGrowth} from "../../../src/lib/growth/growth.js";
 import {answerOf} from "../../../src/lib/growth/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -11,7 +11,7 @@ import {parseField} from "../../../src/lib/scenario/parse.js";
 import {onprem} from "../../priced.js";
 
 const judged = (ownHosts: NonNullable<ScenarioInput["ownHosts"]>) =>
-  ownHostsOf(plan({clusters: 60, ownHosts}, onprem), onprem);
+  checkExistingHostFit(plan({clusters: 60, ownHosts}, onprem), onprem);
 
 test("ownHostsOf(plan) tells whether the machines fit with one host lost, by hand", () => {
   // three hosts carry what four did, 2.4 hosts' worth: a fifth of 3 × 512 GiB is left
@@ -25,13 +25,13 @@ test("ownHostsOf(plan) tells whether the machines fit with one host lost, by han
     free: {vcpu: 0, memoryGiB: 0}
   });
   expect(judged({hosts: 2, cores: 64, memoryGiB: 512})).toMatchObject({fits: false}); // three members of etcd
-  expect(ownHostsOf(plan({clusters: 60}, onprem), onprem)).toBeUndefined();
+  expect(checkExistingHostFit(plan({clusters: 60}, onprem), onprem)).toBeUndefined();
 });
 
 test("ownHostsOf(plan) says what the hosts lack: a third one for three members of etcd, by hand", () => {
   const small = (ownHosts: NonNullable<ScenarioInput["ownHosts"]>, more: ScenarioInput = {}) => {
     const planned = plan({clusters: 8, provider: "vsphere", ownHosts, ...more}, onprem);
-    const own = ownHostsOf(planned, onprem);
+    const own = checkExistingHostFit(planned, onprem);
     return own && ownHostsWords(own, onprem);
   };
   // 12 vCPU on 2 × 8 cores that storage and hypervisor leave, but no two of three members on one host
@@ -56,7 +56,7 @@ test("ownHostsOf(plan) counts the object storage that the hosts carry, by hand",
   const fleet = {clusters: 1_800, machines: 45_000, regions, basis: "demand", centraliseMetrics: true} as const;
   const fitting = (diskTB?: number, prices = {}) => {
     const ownHosts = {hosts: 12, cores: 96, memoryGiB: 1_024, usedPercent: 50, ...(diskTB && {diskTB})};
-    return ownHostsOf(plan({...fleet, ownHosts, prices}, onprem), onprem)?.objectsFit;
+    return checkExistingHostFit(plan({...fleet, ownHosts, prices}, onprem), onprem)?.objectsFit;
   };
   // 213.3 TB of objects and 5.8 TB of machines in the first region; eleven hosts, six hosts' worth of them taken, hold 5 × 0.35 of their TB
   expect([fitting(5), fitting(120), fitting(130), fitting()]).toEqual([false, false, true, false]);
@@ -117,7 +117,7 @@ test.each([
 test("who buys hosts for workload clusters reads in the answer that their machines are not counted", () => {
   const fleet = {clusters: 15, machines: 90, provider: "openstack", platform: "cluster-api"} as const;
   const ownHosts = typed("3 x 96 cores, 512 GiB, 94 % used");
-  const {heading, lead} = answerOf(growthOf({...fleet, ownHosts}, onprem, "2026-12-26"));
+  const {heading, lead} = answerOf(forecastGrowth({...fleet, ownHosts}, onprem, "2026-12-26"));
   expect(`${heading} ${lead}`).toMatch(
     /does not fit on your existing hosts.*New workload machines need additional host capacity/
   );

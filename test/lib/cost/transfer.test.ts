@@ -5,7 +5,7 @@ import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
 import type {CostLine} from "../../../src/lib/cost/cost.js";
 import {transferLines} from "../../../src/lib/cost/traffic.js";
 import {bounds} from "../../../src/lib/model/estimates.js";
-import {inNumbers} from "../../../src/lib/model/value.js";
+import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
@@ -33,7 +33,7 @@ const xl: ScenarioInput = {clusters: 1_800, machines: 36_000, regions, layout: "
 
 function transfer(input: ScenarioInput, book: PriceBook) {
   const planned = plan(input, catalog);
-  return inNumbers(() => transferLines(planned, {book, scenario: planned.scenario, catalog}));
+  return evaluateAsNumbers(() => transferLines(planned, {book, scenario: planned.scenario, catalog}));
 }
 
 function lineOf(lines: readonly CostLine[], id: string): CostLine {

@@ -4,7 +4,7 @@ import {expect, test} from "vitest";
 import {type BillRow, billColumns} from "../../../src/lib/export/bill.js";
 import {orderXlsx} from "../../../src/lib/export/cost-xlsx.js";
 import {billCsv} from "../../../src/lib/export/plan.js";
-import {growthOf} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/growth.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {column} from "../../../src/lib/text/columns.js";
 import {operations, pricedCatalog} from "../../library.js";
@@ -20,7 +20,7 @@ test("a custom column is appended to the detailed BOM and to the workbook", asyn
   expect(after?.columns).toEqual([...(before?.columns ?? []), "watts"]);
   expect(after?.slice(0, expected.length).map((row) => Number(row.watts))).toEqual(expected);
 
-  const ahead = growthOf(planned.scenario, catalog, "2026-12-21");
+  const ahead = forecastGrowth(planned.scenario, catalog, "2026-12-21");
   const workbook = await orderXlsx("", columns, planned, catalog, operations.orders, ahead);
   const xml = Object.values(unzipSync(new Uint8Array(await workbook.arrayBuffer()))).map((part) => strFromU8(part));
   for (const cell of [">Power (W)<", `<v>${expected[0]}</v>`]) expect(xml.join("")).toContain(cell);

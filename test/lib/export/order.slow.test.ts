@@ -7,7 +7,7 @@ import {billColumns} from "../../../src/lib/export/bill.js";
 import {orderXlsx, quoteXlsx} from "../../../src/lib/export/cost-xlsx.js";
 import {orderCsv, orderRows} from "../../../src/lib/export/order.js";
 import {addMonths} from "../../../src/lib/growth/dates.js";
-import {growthOf} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/growth.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
@@ -22,7 +22,12 @@ const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0)) + 0; // non
 
 function orderOf(input: ScenarioInput, horizon = 1) {
   const catalog = books[bookOfScenario(input)];
-  return [plan(input, catalog), catalog, operations.orders, growthOf({...input, horizon}, catalog, TODAY)] as const;
+  return [
+    plan(input, catalog),
+    catalog,
+    operations.orders,
+    forecastGrowth({...input, horizon}, catalog, TODAY)
+  ] as const;
 }
 
 /** As ROUND of a spreadsheet: from the 15 digits that it keeps, and half a cent away from zero. */

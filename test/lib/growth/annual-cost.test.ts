@@ -8,7 +8,7 @@ import {
   subtractAnnualAmounts,
   tcoParts
 } from "../../../src/lib/growth/annual-cost.js";
-import {growthOf} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/growth.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {USD} from "../../../src/lib/text/currency.js";
@@ -20,7 +20,7 @@ const steady = {clusters: 90, growthPercent: 0, start: "2027-01-01"} as const;
 const onAws = {...steady, provider: "aws"} as const;
 
 const forecast = (input: ScenarioInput, prices: Catalog) =>
-  forecastCost(growthOf(input, prices, TODAY)) as CostForecast;
+  forecastCost(forecastGrowth(input, prices, TODAY)) as CostForecast;
 const costOf = (input: ScenarioInput, prices: Catalog) => plan(input, prices).cost as NonNullable<Plan["cost"]>;
 
 describe("forecastCost", () => {
@@ -62,7 +62,7 @@ describe("forecastCost", () => {
   });
 
   test("is undefined without prices", () => {
-    expect(forecastCost(growthOf(steady, catalog, TODAY))).toBeUndefined();
+    expect(forecastCost(forecastGrowth(steady, catalog, TODAY))).toBeUndefined();
   });
 });
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {growthAt, growthFrom, scenarioAt} from "../../../src/lib/growth/fleet.js";
+import {fleetAtMonth, resolveGrowthSettings, scenarioAt} from "../../../src/lib/growth/fleet.js";
 import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
@@ -10,7 +10,7 @@ import {tries} from "../../tries.js";
 const TODAY = "2026-11-22";
 
 function at(month: number, fleet: ScenarioInput, input: ScenarioInput) {
-  return growthAt(month, growthFrom(completeScenario({...fleet, ...input}, catalog), TODAY));
+  return fleetAtMonth(month, resolveGrowthSettings(completeScenario({...fleet, ...input}, catalog), TODAY));
 }
 
 /** Clusters and machines of some months. */
@@ -118,9 +118,9 @@ test("growthAt(month, growth) gives the scenario itself at the start, and whole 
   fc.assert(
     fc.property(scenario, percent, fc.integer({min: 0, max: 120}), (input, clustersPercent, month) => {
       const own = completeScenario(input, catalog);
-      const growth = growthFrom({...own, clustersPercent}, TODAY);
-      expect(scenarioAt(own, growthAt(0, growth))).toEqual(own);
-      const {clusters, machines} = growthAt(month, growth);
+      const growth = resolveGrowthSettings({...own, clustersPercent}, TODAY);
+      expect(scenarioAt(own, fleetAtMonth(0, growth))).toEqual(own);
+      const {clusters, machines} = fleetAtMonth(month, growth);
       expect(Number.isInteger(clusters) && Number.isInteger(machines)).toBe(true);
       expect(clusters).toBeGreaterThanOrEqual(1);
       expect(machines).toBeGreaterThanOrEqual(clusters);

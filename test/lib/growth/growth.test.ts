@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
 import {orderDate} from "../../../src/lib/growth/fleet.js";
-import {explainGrowth, growthOf} from "../../../src/lib/growth/growth.js";
+import {explainGrowth, forecastGrowth} from "../../../src/lib/growth/growth.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
@@ -8,7 +8,7 @@ import {aws, onprem} from "../../priced.js";
 
 const TODAY = "2026-11-22";
 
-const {months} = growthOf({clusters: 300, basis: "guide", horizon: 24, clustersPercent: 50}, onprem, TODAY);
+const {months} = forecastGrowth({clusters: 300, basis: "guide", horizon: 24, clustersPercent: 50}, onprem, TODAY);
 const current = plan({clusters: 300, basis: "guide"}, onprem);
 
 test("explainGrowth() explains numbers of the plan of a month, and of the plan at hand", () => {
@@ -38,7 +38,7 @@ const cases: readonly [ScenarioInput, ScenarioInput][] = [
 
 test("growthOf() agrees with plan() of each month's fleet, every figure", () => {
   for (const [scenario, input] of cases) {
-    const {months} = growthOf({...scenario, ...input}, onprem, TODAY);
+    const {months} = forecastGrowth({...scenario, ...input}, onprem, TODAY);
     expect(months.length).toBe((input.horizon ?? 0) + 1);
     for (const {fleet, plan: planned} of months) {
       const {clusters, machines} = fleet;
@@ -52,7 +52,11 @@ const TIGHT = 0.8;
 
 test("growthOf() finds the first month of every limit by the plans of the months, one by one", () => {
   for (const [scenario, input] of cases) {
-    const {months, limits, growth} = growthOf({...scenario, ...input, leadMonths: 5, leadDays: 10}, catalog, TODAY);
+    const {months, limits, growth} = forecastGrowth(
+      {...scenario, ...input, leadMonths: 5, leadDays: 10},
+      catalog,
+      TODAY
+    );
     for (const {fleet, plan: planned} of months)
       for (const limit of planned.limits) {
         const ahead = limits.find(({id}) => id === limit.id);
@@ -81,7 +85,11 @@ test("growthOf() dates limit, tier and order by hand: 12,500 machines of a Prism
     leadDays: 14,
     purchaseMonths: 1
   } as const;
-  const {limits, tiers} = growthOf({clusters: 300, basis: "guide", managementClusters: 1, ...input}, catalog, TODAY);
+  const {limits, tiers} = forecastGrowth(
+    {clusters: 300, basis: "guide", managementClusters: 1, ...input},
+    catalog,
+    TODAY
+  );
   const machines = limits.find(({id}) => id === "prism-vms");
   expect(machines?.tight).toMatchObject({month: 20, date: "2028-08-01", orderBy: "2028-05-18"});
   // December 2026 and 33 months; July 1 less 14 days
@@ -99,11 +107,11 @@ test("growthOf() orders what a step needs with the purchase that brings it, also
     leadDays: 14,
     purchaseMonths: 3
   } as const;
-  const {tiers, purchases} = growthOf({clusters: 300, basis: "guide", ...input}, catalog, TODAY);
+  const {tiers, purchases} = forecastGrowth({clusters: 300, basis: "guide", ...input}, catalog, TODAY);
   const bringing = purchases.find(({month, lastsTo}) => month <= 21 && lastsTo >= 21);
   expect(bringing?.added.nodes).toBeGreaterThan(0);
   expect(tiers).toMatchObject([{date: "2028-09-01", orderBy: bringing?.orderBy, purchase: bringing?.number}]);
-  const clouds = growthOf({clusters: 500, priceBook: "aws", provider: "aws"}, aws, TODAY);
+  const clouds = forecastGrowth({clusters: 500, priceBook: "aws", provider: "aws"}, aws, TODAY);
   expect(clouds.rises.length).toBeGreaterThan(0);
   for (const {date, orderBy, purchase} of clouds.rises) {
     expect(orderBy).toBe(date);
@@ -118,13 +126,17 @@ test("growthOf() says when and where the next management cluster must stand, by 
     {name: "b", share: 0.5}
   ];
   const input = {mode: "linear", per: "month", clustersNumber: 100, horizon: 8} as const;
-  const {rises} = growthOf({clusters: 1_000, machines: 20_000, regions, basis: "guide", ...input}, catalog, TODAY);
+  const {rises} = forecastGrowth(
+    {clusters: 1_000, machines: 20_000, regions, basis: "guide", ...input},
+    catalog,
+    TODAY
+  );
   // 1,200 after 2 months are two full ones, 1,300 after 3 need a third, 1,800 after 8 are three full ones
   expect(rises).toMatchObject([{month: 3, date: "2027-03-01", region: "a", from: 1, to: 2, clusters: 3}]);
 });
 
 test("growthOf() adds up the months before each date, to the cent, low and high as well", () => {
-  const {months} = growthOf({clusters: 300, priceBook: "aws", horizon: 30}, aws, TODAY);
+  const {months} = forecastGrowth({clusters: 300, priceBook: "aws", horizon: 30}, aws, TODAY);
   const cents = {low: 0n, plan: 0n, high: 0n};
   for (const {spent, plan: planned} of months) {
     for (const bound of ["low", "plan", "high"] as const) {
@@ -132,5 +144,5 @@ test("growthOf() adds up the months before each date, to the cent, low and high 
       cents[bound] += BigInt((planned.cost?.month[bound] ?? 0).toFixed(2).replace(".", ""));
     }
   }
-  expect(growthOf({clusters: 300}, catalog, TODAY).months[5]?.spent).toBeUndefined();
+  expect(forecastGrowth({clusters: 300}, catalog, TODAY).months[5]?.spent).toBeUndefined();
 });

@@ -9,7 +9,7 @@ import {memoCells} from "../../../src/lib/export/memo.js";
 import {orderCsv} from "../../../src/lib/export/order.js";
 import {billCsv} from "../../../src/lib/export/plan.js";
 import {planText} from "../../../src/lib/export/terminal.js";
-import {growthOf} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/growth.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
@@ -23,7 +23,7 @@ const azure = {provider: "azure", priceBook: "azure", commitment: "3yr", platfor
 
 test("a term that runs out is paid at the start and again later, and no month has a share of it, by hand", async () => {
   const scenario = {clusters: 300, regions, layout: "regional", ...azure} as const;
-  const ahead = growthOf({...scenario, clustersPercent: 0, horizon: 37}, await pricedCatalog("azure"), TODAY);
+  const ahead = forecastGrowth({...scenario, clustersPercent: 0, horizon: 37}, await pricedCatalog("azure"), TODAY);
   // fifteen Standard_D4s_v5 in three regions, as the test of payments has them
   const {atStart, eachMonth, lastMonth, allMonths, later, total} = ahead.money ?? expect.fail("there are prices");
   expect([atStart, later]).toEqual([34_773.57, 34_773.57]);
@@ -38,7 +38,7 @@ test("a term that runs out is paid at the start and again later, and no month ha
 test("a month on hosts that are there has no share of their price, by hand", async () => {
   // without electricity and space a server of 35,000 USD is 583.33 for its price and 291.67 for support: a third is paid
   const prices = {"onprem/usd-per-kwh": 0, "onprem/usd-per-kw-month": 0};
-  const {money, months} = growthOf({clusters: 60, prices}, await pricedCatalog("onprem"), TODAY);
+  const {money, months} = forecastGrowth({clusters: 60, prices}, await pricedCatalog("onprem"), TODAY);
   expect(money?.eachMonth).toBeCloseTo((months[0]?.cost?.plan ?? 0) / 3, 2);
   expect(money).toMatchObject({atStart: 0, later: 0, total: money?.allMonths});
 });
@@ -53,20 +53,20 @@ const fleets: readonly ScenarioInput[] = [
 test("the start, all months and what comes later are the total, to the cent, and what the file of payments adds up to", async () => {
   const inCents = (usd: number) => Math.round(100 * usd);
   for (const scenario of fleets) {
-    const ahead = growthOf(scenario, await pricedCatalog(bookOfScenario(scenario)), TODAY);
+    const ahead = forecastGrowth(scenario, await pricedCatalog(bookOfScenario(scenario)), TODAY);
     const money = ahead.money ?? expect.fail("there are prices");
     expect(inCents(money.atStart) + inCents(money.allMonths) + inCents(money.later)).toBe(inCents(money.total));
     const rows = csvParse(paymentsCsv(ahead, catalog, ""));
     expect(rows.reduce((sum, row) => sum + inCents(Number(row.usd_total)), 0)).toBe(inCents(money.total));
   }
-  expect(growthOf({clusters: 60}, catalog, TODAY).money).toBeUndefined();
+  expect(forecastGrowth({clusters: 60}, catalog, TODAY).money).toBeUndefined();
 });
 
 test("one-time costs are paid once at the start, whatever is renewed later, and change no month", async () => {
   for (const scenario of [...fleets, {clusters: 140, provider: "aws", commitment: "1yr"} as const]) {
     const priced = await pricedCatalog(bookOfScenario(scenario));
     const [without, withThem] = [{}, {network: 9_000.5, installation: 1_000}].map(
-      (oneTimeCosts) => growthOf({...scenario, oneTimeCosts}, priced, TODAY).money ?? expect.fail("has prices")
+      (oneTimeCosts) => forecastGrowth({...scenario, oneTimeCosts}, priced, TODAY).money ?? expect.fail("has prices")
     );
     const more = (["atStart", "eachMonth", "allMonths", "later", "total"] as const).map((key) =>
       Math.round(100 * ((withThem?.[key] ?? 0) - (without?.[key] ?? 0)))

@@ -1,13 +1,14 @@
 import {expect, test} from "vitest";
-import {growthOf} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/growth.js";
 import {answerOf} from "../../../src/lib/growth/headline.js";
-import {actionsOf, aheadOf} from "../../../src/lib/growth/outlook.js";
+import {scheduleActions, summarizeGrowth} from "../../../src/lib/growth/outlook.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {aws, onprem} from "../../priced.js";
 
 const TODAY = "2026-12-22";
-const aheadFor = (input: ScenarioInput, catalog = onprem) => aheadOf(plan(input, catalog).scenario, catalog, TODAY);
+const aheadFor = (input: ScenarioInput, catalog = onprem) =>
+  summarizeGrowth(plan(input, catalog).scenario, catalog, TODAY);
 
 test("aheadOf(scenario) looks from the next month to the day, at which the fleet has its number, and adds up the years", () => {
   expect(aheadFor({clusters: 60})).toBeUndefined();
@@ -39,7 +40,10 @@ test("actionsOf(ahead) has what to reserve, order, ask for, set and set up, by i
     new Set(["reserve", "order", "version", "management-clusters"])
   );
   expect(own?.actions[0]).toMatchObject({kind: "reserve", date: TODAY, neededBy: "2027-01-01", late: false});
-  const cloud = actionsOf(growthOf({clusters: 140, provider: "aws", capiVersion: "v1.11"}, aws, TODAY), aws);
+  const cloud = scheduleActions(
+    forecastGrowth({clusters: 140, provider: "aws", capiVersion: "v1.11"}, aws, TODAY),
+    aws
+  );
   expect(cloud.map(({kind}) => kind)).toEqual(expect.arrayContaining(["order", "quota", "flags"]));
   for (const {date, neededBy} of [...cloud, ...(own?.actions ?? [])]) {
     expect(date >= TODAY).toBe(true);
@@ -55,7 +59,7 @@ test("actionsOf(ahead) has the day to have management clusters, and hosts with t
   expect(managers.length).toBeGreaterThan(0);
   for (const {date, neededBy} of managers) expect(date).toBe(neededBy);
   const ownHosts = {hosts: 3, cores: 32, memoryGiB: 256, usedPercent: 50};
-  const growing = actionsOf(growthOf({clusters: 8, provider: "vsphere", ownHosts}, onprem, TODAY), onprem);
+  const growing = scheduleActions(forecastGrowth({clusters: 8, provider: "vsphere", ownHosts}, onprem, TODAY), onprem);
   // the cheapest server as large in data/prices/onprem.csv
   expect(growing.map(({what}) => what)).toContain("Order 1 more host for about $14,700");
 });
@@ -86,14 +90,14 @@ test("outlookOf(ahead) has the nodes that run, which nobody has to start", () =>
 
 test("management clusters that the fleet outgrows before their servers come are set up with those for its growth", () => {
   const fleet = {clusters: 1_800, machines: 45_000, provider: "metal3", basis: "demand", hosts: "new"} as const;
-  const ahead = growthOf({...fleet, startsOnDelivery: false}, onprem, TODAY);
+  const ahead = forecastGrowth({...fleet, startsOnDelivery: false}, onprem, TODAY);
   const [now, onDelivery] = [0, 3].map((month) => ahead.months[month]?.plan.management.clusters ?? 0) as [
     number,
     number
   ];
   expect(onDelivery).toBeGreaterThan(now);
   expect(answerOf(ahead).heading).toContain(`Build ${onDelivery} management clusters on these servers`);
-  expect(actionsOf(ahead, ahead.catalog).find(({kind}) => kind === "management-clusters")?.what).toContain(
+  expect(scheduleActions(ahead, ahead.catalog).find(({kind}) => kind === "management-clusters")?.what).toContain(
     `Build ${onDelivery} management clusters on the new servers: ${now} for today's fleet`
   );
 });

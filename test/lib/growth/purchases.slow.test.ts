@@ -4,11 +4,11 @@ import {expect, test} from "vitest";
 import {paymentsOf} from "../../../src/lib/cost/cost.js";
 import {growthText, purchasesCsv} from "../../../src/lib/export/growth.js";
 import {orderDate} from "../../../src/lib/growth/fleet.js";
-import {type GrowthAhead, growthOf} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/growth.js";
 import {newTerms, purchaseWords} from "../../../src/lib/growth/headline.js";
-import {amounts, needsOf} from "../../../src/lib/growth/inventory.js";
+import {amounts, requiredInventory} from "../../../src/lib/growth/inventory.js";
 import {addedTo} from "../../../src/lib/growth/money.js";
-import {actionsOf, outlookOf} from "../../../src/lib/growth/outlook.js";
+import {outlookOf, scheduleActions} from "../../../src/lib/growth/outlook.js";
 import {prepaidSentence} from "../../../src/lib/growth/purchases.js";
 import {hardwareOf, type Plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -21,7 +21,7 @@ const DECEMBER = "2026-12-21";
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 
 test("hosts that a shrinking fleet does without are paid off as the others are, by hand", () => {
-  const {months, payments} = growthOf(
+  const {months, payments} = forecastGrowth(
     {
       clusters: 2_500,
       basis: "larger",
@@ -51,7 +51,7 @@ test("hosts that a shrinking fleet does without are paid off as the others are, 
 test("terms that run out with the months cost what is paid for them, to the cent", () => {
   const regions = ["westeurope", "eastus", "japaneast"].map((name) => ({name, share: 1 / 3}));
   const azure = {provider: "azure", priceBook: "azure", commitment: "3yr", platform: "cluster-api"} as const;
-  const ahead = growthOf(
+  const ahead = forecastGrowth(
     {clusters: 300, regions, layout: "regional", basis: "demand", ...azure},
     books.azure,
     DECEMBER
@@ -78,7 +78,7 @@ test("the first payment is what the cost page says, and months, sums and payment
   const commitments = fc.constantFrom("on-demand", "1yr", "3yr");
   fc.assert(
     fc.property(book, fleet, growth, commitments, (priceBook, {clusters, density}, input, commitment) => {
-      const ahead = growthOf(
+      const ahead = forecastGrowth(
         {clusters, machines: clusters * density, hosts: "new", priceBook, commitment, ...input},
         books[priceBook],
         DECEMBER
@@ -89,7 +89,7 @@ test("the first payment is what the cost page says, and months, sums and payment
   );
 });
 
-function expectAgreement({months, payments, purchases, growth}: GrowthAhead, priceBook: keyof typeof books): void {
+function expectAgreement({months, payments, purchases, growth}: GrowthForecast, priceBook: keyof typeof books): void {
   const [start, ...years] = payments;
   const {cost} = months[0]?.plan ?? {};
   const book = books[priceBook].prices;
@@ -149,7 +149,7 @@ const smallToMedium: ScenarioInput = {
 };
 
 test("a purchase is due in the first month that needs more, with the guide's rows before and after, by hand", () => {
-  const {purchases, months} = growthOf(smallToMedium, catalog, NOVEMBER);
+  const {purchases, months} = forecastGrowth(smallToMedium, catalog, NOVEMBER);
   expect(purchases.length).toBe(1);
   const [only] = purchases;
   expect(only).toMatchObject({
@@ -187,7 +187,7 @@ test("room on hosts that are there is reserved for a year, and list, table, char
   const growth = fc.record({clustersPercent: fc.integer({min: 0, max: 80}), horizon: fc.integer({min: 1, max: 40})});
   fc.assert(
     fc.property(fleet, growth, ({clusters, density, ...rest}, input) => {
-      const ahead = growthOf(
+      const ahead = forecastGrowth(
         {clusters, machines: clusters * density, basis: "demand", ...rest, ...input},
         onprem,
         DECEMBER
@@ -197,7 +197,7 @@ test("room on hosts that are there is reserved for a year, and list, table, char
         Math.max(...months.slice(0, last + 1).map(({plan}) => size(plan)));
       const [outlook, reserved] = [
         outlookOf(ahead, onprem),
-        actionsOf(ahead, onprem).filter(({kind}) => kind === "reserve")
+        scheduleActions(ahead, onprem).filter(({kind}) => kind === "reserve")
       ];
       expect(reserved).toHaveLength(purchases.length);
       expect(purchases.length).toBeLessThanOrEqual(Math.ceil(months.length / 13));
@@ -225,7 +225,7 @@ test("room on hosts that are there is reserved for a year, and list, table, char
 test("a reservation is the most that is needed at one time, by hand", () => {
   // 36 vCPU in all months, as three machines or six; 132 GiB for two months and 144 after them
   const scenario = {clusters: 50, provider: "vsphere", to: 70, by: "2027-12-01", basis: "demand"} as const;
-  const {purchases} = growthOf(scenario, onprem, DECEMBER);
+  const {purchases} = forecastGrowth(scenario, onprem, DECEMBER);
   expect(purchases).toMatchObject([{orderBy: DECEMBER, late: false, reserved: {after: {vcpu: 36, memoryGiB: 144}}}]);
 });
 
@@ -235,24 +235,24 @@ const inThreeRegions = {clusters: 1_800, machines: 45_000, regions: threeRegions
 test("the first order of servers is the bill's, with what is needed before another could come, by hand", () => {
   const scenario = {...inThreeRegions, metricsFilter: "all", hosts: "new"} as const;
   // 55 servers of 14,700 USD and 21 sets of twelve drives of 751 USD
-  const still = growthOf({...scenario, clustersPercent: 0}, onprem, DECEMBER);
+  const still = forecastGrowth({...scenario, clustersPercent: 0}, onprem, DECEMBER);
   expect(still.purchases).toMatchObject([{month: 0, late: false, upfront: 55 * 14_700 + 21 * 12 * 751}]);
   // more are needed a month after the start, with three to wait: the order is for the twelve months from then on
-  const ahead = growthOf({...scenario, purchaseMonths: 12, start: "2027-01-01"}, onprem, DECEMBER);
+  const ahead = forecastGrowth({...scenario, purchaseMonths: 12, start: "2027-01-01"}, onprem, DECEMBER);
   const hosts = ahead.months[12]?.plan.cost?.hosts ?? [];
   const [servers, drives] = [sum(hosts.map((one) => one.hosts.plan)), sum(hosts.map((one) => one.drives.plan))];
   expect(servers).toBeGreaterThan(55);
   expect(ahead.purchases[0]).toMatchObject({month: 0, lastsTo: 12, upfront: servers * 14_700 + drives * 12 * 751});
   expect(ahead.purchases.map(({late}) => late)).not.toContain(true);
-  const orders = actionsOf(ahead, onprem).filter(({kind, date}) => kind === "order" && date === DECEMBER);
+  const orders = scheduleActions(ahead, onprem).filter(({kind, date}) => kind === "order" && date === DECEMBER);
   expect(orders.map(({what}) => what)).toEqual([`Order ${servers} servers and hard drives for ${drives} servers`]);
   expect(orders[0]?.why).toContain("growth to January 2028. Estimated delivery: March 21, 2027");
 });
 
 test("hosts like one's own are ordered for today first, and for a later need later, by hand", () => {
   const ownHosts = {hosts: 4, cores: 64, memoryGiB: 512};
-  const ahead = growthOf({...inThreeRegions, metricsFilter: "all", ownHosts}, onprem, DECEMBER);
-  const [now, next] = actionsOf(ahead, onprem).filter(({what}) => what.includes("more host"));
+  const ahead = forecastGrowth({...inThreeRegions, metricsFilter: "all", ownHosts}, onprem, DECEMBER);
+  const [now, next] = scheduleActions(ahead, onprem).filter(({what}) => what.includes("more host"));
   // 3,584 GiB in the first region and 2,128 in each other fit 8 and 5 hosts; with one to lose that is 9 + 6 + 6, and 12 are there
   expect(now?.what).toBe("Order 9 more hosts for about $299,700"); // 33,300 for the smallest with 512 GiB
   expect(ahead.money?.atStart).toBe(9 * 33_300);
@@ -260,11 +260,11 @@ test("hosts like one's own are ordered for today first, and for a later need lat
 });
 
 /** What stands in a month, added up from the purchases alone. */
-function standingAt(month: number, {months, purchases}: GrowthAhead): Map<string, number> {
+function standingAt(month: number, {months, purchases}: GrowthForecast): Map<string, number> {
   const start = purchases[0]?.month === 0 ? undefined : months[0];
   const standing = new Map<string, number>();
   const add = (key: string, value: number) => standing.set(key, (standing.get(key) ?? 0) + value);
-  for (const [key, holding] of start ? needsOf(start.plan, catalog).roles : [])
+  for (const [key, holding] of start ? requiredInventory(start.plan, catalog).roles : [])
     for (const amount of amounts) add(`${key}/${amount}`, holding[amount]);
   for (const host of start?.plan.cost?.hosts ?? []) add(`hosts/${host.region}`, host.hosts.plan);
   for (const purchase of purchases.filter((one) => one.month <= month)) {
@@ -286,14 +286,14 @@ test("what stands with the purchases is enough in every month, and no purchase i
     fc.property(fleet, growth, fc.boolean(), ({clusters, density}, input, cloud) => {
       const {clustersPercent} = input;
       const own = {clusters, hosts: "new"} as const;
-      if (clustersPercent <= 0) expect(growthOf({...own, ...input}, onprem, NOVEMBER).purchases).toHaveLength(1);
+      if (clustersPercent <= 0) expect(forecastGrowth({...own, ...input}, onprem, NOVEMBER).purchases).toHaveLength(1);
       const scenario = {...own, machines: clusters * density, ...(cloud && {priceBook: "aws" as const})};
-      const ahead = growthOf({...scenario, ...input}, cloud ? aws : onprem, NOVEMBER);
+      const ahead = forecastGrowth({...scenario, ...input}, cloud ? aws : onprem, NOVEMBER);
       for (const {fleet, plan} of cloud && clustersPercent < 0 ? [] : ahead.months) {
         const standing = standingAt(fleet.month, ahead);
         for (const {region, hosts} of plan.cost?.hosts ?? [])
           expect(standing.get(`hosts/${region}`)).toBeGreaterThanOrEqual(hosts.plan);
-        for (const [key, holding] of needsOf(plan, catalog).roles)
+        for (const [key, holding] of requiredInventory(plan, catalog).roles)
           for (const amount of cloud ? (["nodes", "vcpu", "memoryGiB"] as const) : (["objectTB"] as const))
             expect(standing.get(`${key}/${amount}`) ?? 0).toBeGreaterThanOrEqual(holding[amount]);
       }
@@ -323,7 +323,7 @@ const onAws = {
 
 test("a purchase in a cloud is the machines to order and those that they replace, for what their terms cost, by hand", () => {
   const measured = {apiServerMemoryGB: 1.02}; // so that the control plane outgrows its machines before it is split
-  const ahead = growthOf(
+  const ahead = forecastGrowth(
     {...onAws, platform: "cluster-api", headroomPercent: 0, policyCap: 540, measured},
     aws,
     NOVEMBER

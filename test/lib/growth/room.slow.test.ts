@@ -3,27 +3,27 @@ import fc from "fast-check";
 import {expect, test} from "vitest";
 import {withServer} from "../../../src/lib/cost/servers.js";
 import {planFile} from "../../../src/lib/export/plan.js";
-import {type GrowthAhead, growthOf} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/growth.js";
 import {answerOf} from "../../../src/lib/growth/headline.js";
-import {actionsOf} from "../../../src/lib/growth/outlook.js";
-import {roomAhead, roomNow} from "../../../src/lib/growth/room.js";
+import {scheduleActions} from "../../../src/lib/growth/outlook.js";
+import {forecastHeadroom, roomNow} from "../../../src/lib/growth/room.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {equalRegions} from "../../../src/lib/scenario/parse.js";
 import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
-import {atClusters} from "../../../src/lib/sizing/management.js";
+import {scaleScenario} from "../../../src/lib/sizing/management.js";
 import {catalogs as books} from "../../priced.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
 const TODAY = "2026-12-25";
 const catalogOf = (input: ScenarioInput) => books[bookOfScenario(input)];
-const grown = (input: ScenarioInput, horizon = 36) => growthOf({...input, horizon}, catalogOf(input), TODAY);
+const grown = (input: ScenarioInput, horizon = 36) => forecastGrowth({...input, horizon}, catalogOf(input), TODAY);
 const rowsOf = (input: ScenarioInput) => roomNow(plan(input, catalogOf(input)).scenario, catalogOf(input)).rows;
-const steps = (ahead: GrowthAhead) => actionsOf(ahead, ahead.catalog).map(({date, what}) => `${date} ${what}`);
+const steps = (ahead: GrowthForecast) => scheduleActions(ahead, ahead.catalog).map(({date, what}) => `${date} ${what}`);
 
 test("NKP's 44 vCPU and 176 GiB fit what is free to the last one, and nothing is taken off", () => {
-  const fits = (vcpu: number, memoryGiB: number) => roomAhead(grown({free: {vcpu, memoryGiB}}, 1)).enough !== 0;
+  const fits = (vcpu: number, memoryGiB: number) => forecastHeadroom(grown({free: {vcpu, memoryGiB}}, 1)).enough !== 0;
   expect([fits(44, 176), fits(43, 176), fits(44, 175)]).toEqual([true, false, false]);
   expect(rowsOf({free: {vcpu: 64, memoryGiB: 256}}).filter(({id}) => id.startsWith("hosts/"))).toMatchObject([
     {name: "Host CPU", used: 44, capacity: 64, later: null},
@@ -45,7 +45,7 @@ test("where a plan does not fit what is free, heading, steps and money say so", 
 });
 
 test("two hosts do not keep three members of etcd apart, and no number of small hosts holds a large machine", () => {
-  expect(roomAhead(grown({free: {vcpu: 99, memoryGiB: 999, hosts: 2}})).shortages).toMatchObject([
+  expect(forecastHeadroom(grown({free: {vcpu: 99, memoryGiB: 999, hosts: 2}})).shortages).toMatchObject([
     {month: 0, clusters: 0, reason: "hosts/hosts"}
   ]);
   // 64 GiB less 40 for storage and hypervisor hold no worker of 32
@@ -65,17 +65,17 @@ test("a limit is enough for what may be used of it, by hand", () => {
 test("a number of management clusters that is set ends at its limit, and a step says so once", () => {
   const ahead = grown({clusters: 450, layout: "single"});
   // 450 × 1.2^(8/12) = 508 is the first beyond the 500 of a Prism Central
-  expect(actionsOf(ahead, ahead.catalog).filter(({kind}) => kind === "limit")).toMatchObject([
+  expect(scheduleActions(ahead, ahead.catalog).filter(({kind}) => kind === "limit")).toMatchObject([
     {neededBy: "2027-09-01", reason: "prism-vms", what: "Plan more management clusters"}
   ]);
-  expect(roomAhead(ahead).months.at(-1)?.room).toBe(500);
+  expect(forecastHeadroom(ahead).months.at(-1)?.room).toBe(500);
 });
 
 test("a running cluster has the room of its nodes and of its quota, and steps that change these", () => {
   const control = {controlPlanes: 3, controlPlaneVcpu: 4, controlPlaneGiB: 16};
   const ownNodes = {...control, workers: 3, workerVcpu: 8, workerGiB: 32, etcdQuotaGiB: 2};
   const ahead = grown({clusters: 180, provider: "aws", growthPercent: 40, ownNodes, measured: {etcdDbMB: 3}});
-  const {rows, months} = roomAhead(ahead);
+  const {rows, months} = forecastHeadroom(ahead);
   expect(rows[0]).toMatchObject({id: "etcd-db", capacity: expect.closeTo((0.75 * 2 * 2 ** 30) / 1e6)});
   const done = steps(ahead).map((step) => step.slice(11));
   expect(done.filter((what) => /etcd quota|worker|^Launch/.test(what)).slice(0, 2)).toEqual([
@@ -86,9 +86,12 @@ test("a running cluster has the room of its nodes and of its quota, and steps th
 });
 
 test("a fleet whose machines grow alone runs out of room while its clusters stay", () => {
-  const ahead = growthOf({clusters: 400, clustersPercent: 0, machinesPercent: 30}, catalogOf({}), TODAY);
+  const ahead = forecastGrowth({clusters: 400, clustersPercent: 0, machinesPercent: 30}, catalogOf({}), TODAY);
   // 8,000 × 1.3^(11/12) = 10,175 machines are the first beyond 10,000, which at 25.44 for each cluster are 393 clusters
-  expect(roomAhead(ahead).shortages.find(({kind}) => kind === "management")).toMatchObject({month: 11, clusters: 393});
+  expect(forecastHeadroom(ahead).shortages.find(({kind}) => kind === "management")).toMatchObject({
+    month: 11,
+    clusters: 393
+  });
 });
 
 test("a fleet that needs no plan is told so, unless it is to grow out of that", () => {
@@ -103,11 +106,11 @@ test("a fleet that needs no plan is told so, unless it is to grow out of that", 
 test("the JSON of a plan has the rows of its growth, beside what it had", () => {
   const input = {to: 200, by: "2028-12-01", free: {vcpu: 64, memoryGiB: 256}, centraliseMetrics: true};
   const {room} = planFile(plan(input, catalogOf(input)), catalogOf(input), undefined, TODAY);
-  expect(room).toEqual({freePercent: 20, clusters: 500, next: expect.anything(), ...roomAhead(grown(input))});
+  expect(room).toEqual({freePercent: 20, clusters: 500, next: expect.anything(), ...forecastHeadroom(grown(input))});
 });
 
 /** Whether a plan asks for no more than the purchases and management clusters until a month have brought. */
-function fitsIn(month: number, planned: Plan, {months, purchases, rises, growth}: GrowthAhead): boolean {
+function fitsIn(month: number, planned: Plan, {months, purchases, rises, growth}: GrowthForecast): boolean {
   const start = months[0]?.plan as Plan;
   const done = purchases.filter((one) => one.month <= month);
   const most = (first: number, counts: readonly number[]) => Math.max(first, ...counts);
@@ -201,11 +204,11 @@ test("the fleet is above its room exactly where a step says to buy or build; the
   fc.assert(
     fc.property(fleets, (input) => {
       const ahead = grown(input, 21);
-      const room = roomAhead(ahead);
+      const room = forecastHeadroom(ahead);
       const above = room.months.filter(
         ({clusters}, month) => month && clusters > (room.months[month - 1]?.room ?? clusters)
       );
-      const buying = actionsOf(ahead, ahead.catalog).filter(
+      const buying = scheduleActions(ahead, ahead.catalog).filter(
         ({kind, neededBy, what}) =>
           ["order", "reserve", "management-clusters"].includes(kind) &&
           neededBy > ahead.growth.start &&
@@ -218,7 +221,7 @@ test("the fleet is above its room exactly where a step says to buy or build; the
       for (const [month, {clusters, room: most}] of room.months.entries()) {
         expect(most).toBeGreaterThanOrEqual(clusters);
         if (most === null || most === room.months[month - 1]?.room) continue;
-        const fits = (count: number) => fitsIn(month, plan(atClusters(ahead.growth.scenario, count), tables), ahead);
+        const fits = (count: number) => fitsIn(month, plan(scaleScenario(ahead.growth.scenario, count), tables), ahead);
         expect([month, most, fits(Math.max(1, most - 1)), fits(most), fits(most + 1)]).toEqual([
           month,
           most,
@@ -251,8 +254,10 @@ test("any scenario has an answer, steps and rows of whole numbers, the smallest 
   fc.assert(
     fc.property(scenario, (input) => {
       const ahead = grown({...input, growthPercent: 80}, 3);
-      const {enough, rows} = roomAhead(ahead);
-      expect(JSON.stringify([answerOf(ahead), actionsOf(ahead, ahead.catalog)])).not.toMatch(/NaN|undefined|Infinity/);
+      const {enough, rows} = forecastHeadroom(ahead);
+      expect(JSON.stringify([answerOf(ahead), scheduleActions(ahead, ahead.catalog)])).not.toMatch(
+        /NaN|undefined|Infinity/
+      );
       for (const {used, capacity, later} of rows) expect([used, capacity, later].every(Number.isFinite)).toBe(true);
       expect(rows[0]?.clusters).toBe(enough);
     }),
@@ -268,7 +273,7 @@ test("the room counts every server of the first order, and ends with the limit t
     centraliseMetrics: true,
     startsOnDelivery: false
   });
-  const {rows} = roomAhead(ahead);
+  const {rows} = forecastHeadroom(ahead);
   expect(rows[0]?.id).toBe("custom-resources");
   expect(ahead.money?.forGrowth).toBeGreaterThan(0);
   expect(rows.find(({id}) => id === "hosts/memoryGiB")).toMatchObject({

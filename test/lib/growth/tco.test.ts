@@ -3,7 +3,7 @@ import {describe, expect, test} from "vitest";
 import {type Compared, compareAll, summarizeTotals} from "../../../src/lib/compare/compare.js";
 import {memo, recommendation} from "../../../src/lib/compare/memo.js";
 import {orderCsv} from "../../../src/lib/export/order.js";
-import {type GrowthAhead, growthOf} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/growth.js";
 import {buildCashFlow, type Money, moneyRows, tcoLabel} from "../../../src/lib/growth/money.js";
 import {describeReserveNow} from "../../../src/lib/growth/reserve.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -25,8 +25,8 @@ const largeFleet: ScenarioInput = {
 };
 const steadyFleet: ScenarioInput = {clusters: 60, growthPercent: 0};
 
-function forecast(input: ScenarioInput): GrowthAhead & {readonly money: Money} {
-  const ahead = growthOf(input, catalogs[bookOfScenario(input)], TODAY);
+function forecast(input: ScenarioInput): GrowthForecast & {readonly money: Money} {
+  const ahead = forecastGrowth(input, catalogs[bookOfScenario(input)], TODAY);
   return Object.assign(ahead, {money: ahead.money ?? expect.fail("The plan has no prices.")});
 }
 

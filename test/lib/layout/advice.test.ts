@@ -3,7 +3,7 @@ import {failureOf} from "../../../src/lib/failure/failure.js";
 import {mostDown, worstFailure} from "../../../src/lib/failure/messages.js";
 import {adviceFor, affectsPlan} from "../../../src/lib/layout/advice.js";
 import {costDifferences, explainOption, roundCostColumn, spreadWords} from "../../../src/lib/layout/compare.js";
-import {faultOf, layoutsOf} from "../../../src/lib/layout/layouts.js";
+import {layoutsOf, rejectionReason} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {upgradeOrder} from "../../../src/lib/rollout/upgrade-order.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -100,7 +100,7 @@ test("a region that fails takes its own hosted API servers and no others, and on
   const of = (id: string) =>
     options
       .filter((one) => one.id === id)
-      .map(({isCurrent, losses, plan}) => [isCurrent, mostDown(losses, "region"), faultOf(plan)]);
+      .map(({isCurrent, losses, plan}) => [isCurrent, mostDown(losses, "region"), rejectionReason(plan)]);
   expect(of("regional")).toEqual([[true, 20, ""]]);
   expect(of("single")).toEqual([[false, 200, expect.stringContaining("far from their nodes")]]);
 });
@@ -124,7 +124,7 @@ test("a stop of all changes that is shorter than a restore takes two management 
   expect(
     [Math.floor(back), Math.ceil(back)].map((outageMinutes) => plan({outageMinutes}, catalog).management.clusters)
   ).toEqual([2, 1]);
-  expect(faultOf(plan({outageMinutes: 0, layout: "single"}, catalog))).toContain("take longer than your RTO");
+  expect(rejectionReason(plan({outageMinutes: 0, layout: "single"}, catalog))).toContain("take longer than your RTO");
 });
 
 test("the time for Rancher to come back holds the five hours that were reported, and says what it counts", () => {

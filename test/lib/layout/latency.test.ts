@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
 import {greatCircle} from "../../../src/lib/cost/pricing.js";
 import {estimateRtt, rttBetween} from "../../../src/lib/layout/latency.js";
-import {inNumbers} from "../../../src/lib/model/value.js";
+import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog, reference} from "../../library.js";
@@ -9,7 +9,7 @@ import {withPlaces} from "./book.js";
 import {regionsNamed} from "./fleets.js";
 
 const between = (input: ScenarioInput, from = catalog) =>
-  inNumbers(() => rttBetween("r1", "r2", completeScenario({regions: regionsNamed(2), ...input}, from), from));
+  evaluateAsNumbers(() => rttBetween("r1", "r2", completeScenario({regions: regionsNamed(2), ...input}, from), from));
 
 const at = (...priceRegions: string[]) =>
   priceRegions.map((priceRegion, index) => ({name: `r${index + 1}`, share: 1 / priceRegions.length, priceRegion}));
@@ -50,7 +50,7 @@ test("greatCircle(a, b) is 0 for one place, 5,570 km from London to New York, an
 test("estimateRtt(distance) holds nine of ten pairs of IBM's regions within low and high", () => {
   const rows = reference.regionLatency.map(({fromLatitude, fromLongitude, toLatitude, toLongitude, rttMs}) => {
     const km = greatCircle.apply(fromLatitude, fromLongitude, toLatitude, toLongitude);
-    return {rttMs, ...inNumbers(() => estimateRtt(km, catalog))};
+    return {rttMs, ...evaluateAsNumbers(() => estimateRtt(km, catalog))};
   });
   expect(rows).toHaveLength(55);
   const within = rows.filter(({rttMs, low, high}) => low <= rttMs && rttMs <= high);

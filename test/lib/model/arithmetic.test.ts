@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
-import {nextOdd, readFormula, roundHalfUp, workOut, workOutAll} from "../../../src/lib/model/arithmetic.js";
+import {compileFormula, evaluateFormula, nextOdd, roundHalfUp, workOutAll} from "../../../src/lib/model/arithmetic.js";
 
-const worth = (text: string, ...terms: number[]) => workOut(readFormula(text, terms.length), terms);
+const worth = (text: string, ...terms: number[]) => evaluateFormula(compileFormula(text, terms.length), terms);
 
 test("workOut(formula, terms) works out what the text says", () => {
   expect(worth("t0 + 3 × t1 − 1", 2, 4)).toBe(13);
@@ -40,8 +40,8 @@ test("workOut(formula, terms) rounds as the text says, and forgives a billionth"
 
 test("readFormula(text, terms) refuses what is no formula", () => {
   for (const text of ["", "2 ×", "up(3)", "3 hosts", "a + b", "(1 + 2", "3 & 4", "max 3", "1 2"])
-    expect(() => readFormula(text, 0), text).toThrow("is not a valid formula");
-  expect(() => readFormula("2 × hosts", 0)).toThrowErrorMatchingInlineSnapshot(
+    expect(() => compileFormula(text, 0), text).toThrow("is not a valid formula");
+  expect(() => compileFormula("2 × hosts", 0)).toThrowErrorMatchingInlineSnapshot(
     `[Error: "2 × hosts" is not a valid formula: unexpected "hosts"]`
   );
 });
@@ -54,7 +54,7 @@ test("workOutAll(out, formula, terms, draws) gives in every draw what workOut gi
   ] as const;
   for (const text of ["t0 × t1 + 2 × (3 + t1)", "t0", "t1", "max(2, t0) / t1", "t0 > 2 ? t1 : t0"]) {
     const out = new Float64Array(4).fill(-1);
-    workOutAll(out, readFormula(text, 2), terms, Int32Array.of(0, 2, 3));
+    workOutAll(out, compileFormula(text, 2), terms, Int32Array.of(0, 2, 3));
     expect([...out], text).toEqual([worth(text, 1, 10), -1, worth(text, 3, 10), worth(text, 4, 10)]);
   }
 });

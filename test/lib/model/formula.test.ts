@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import {formula, formulaIn, inGroups} from "../../../src/lib/model/formula.js";
+import {formula, formulaFromTemplate, inGroups} from "../../../src/lib/model/formula.js";
 
 test("formula(text) gives the number and the texts, in the order of its terms", () => {
   const hours = formula("{machines} × {seconds each} / 3600");
@@ -16,7 +16,7 @@ test("formula(text) leaves out what stands in brackets where its term is missing
 });
 
 test("formulaIn(template) takes its terms from their places", () => {
-  const rule = (template: TemplateStringsArray, ..._terms: number[]) => formulaIn(template);
+  const rule = (template: TemplateStringsArray, ..._terms: number[]) => formulaFromTemplate(template);
   const named = rule`
     {machines}${1} × {seconds each}${2}
     + {machines}`;

@@ -1,9 +1,9 @@
 import {expect, test, vi} from "vitest";
-import {once} from "../../../src/lib/model/once.js";
+import {memoize} from "../../../src/lib/model/once.js";
 
 test("once(make) works out once for the same arguments, objects by identity, undefined results too", () => {
   const make = vi.fn((_table: object, _id: string) => undefined);
-  const [found, table] = [once(make), {}];
+  const [found, table] = [memoize(make), {}];
   for (const id of ["a", "b", "a"]) found(table, id);
   expect(make).toHaveBeenCalledTimes(2);
   found({}, "a");
@@ -11,12 +11,12 @@ test("once(make) works out once for the same arguments, objects by identity, und
 });
 
 test("once(make) keeps fewer arguments apart from more", () => {
-  const joined = once((...words: string[]) => words.join(" "));
+  const joined = memoize((...words: string[]) => words.join(" "));
   expect([joined("a", "b"), joined("a"), joined()]).toEqual(["a b", "a", ""]);
 });
 
 test("once(make, keysOf) gives the first result for equal keys", () => {
-  const first = once(
+  const first = memoize(
     (word: string) => word,
     (word) => [word.length]
   );
@@ -25,13 +25,13 @@ test("once(make, keysOf) gives the first result for equal keys", () => {
 
 test("once(make, keysOf, most) forgets beyond so many keys", () => {
   const make = vi.fn((number: number) => number);
-  const found = once(make, undefined, 2);
+  const found = memoize(make, undefined, 2);
   for (const number of [1, 2, 1, 3, 1]) found(number);
   expect(make.mock.calls.flat()).toEqual([1, 2, 3, 1]);
 });
 
 test("once(make) tries again after an error", () => {
-  const found = once(
+  const found = memoize(
     vi
       .fn()
       .mockImplementationOnce(() => JSON.parse("{"))

@@ -1,9 +1,17 @@
 import {expect, test} from "vitest";
 import {certain} from "../../../src/lib/model/estimates.js";
 import {explaining} from "../../../src/lib/model/explanation.js";
-import {formula, formulaOf} from "../../../src/lib/model/formula.js";
-import {once} from "../../../src/lib/model/once.js";
-import {currentWay, figure, fromScenario, inNumbers, lazy, numberOf, placedAt} from "../../../src/lib/model/value.js";
+import {formula, variadicFormula} from "../../../src/lib/model/formula.js";
+import {memoize} from "../../../src/lib/model/once.js";
+import {
+  currentEvaluator,
+  evaluateAsNumbers,
+  figure,
+  fromScenario,
+  lazy,
+  numberOf,
+  withLocation
+} from "../../../src/lib/model/value.js";
 
 test("figure(label, unit) works a formula out, at each level where a term is low, likely and high", () => {
   const each = {low: 1, likely: 2, high: 5};
@@ -16,7 +24,7 @@ test("figure(label, unit) works a formula out, at each level where a term is low
 test("explaining(work) gives numbers that name their terms as the formula does, or else by their labels", () => {
   const [named, unnamed] = explaining(() => {
     const [a, b] = [fromScenario("clusters", "Here", "", 3), fromScenario("clusters", "There", "", 4)];
-    const sum = formulaOf((...terms) => terms.join(" + "));
+    const sum = variadicFormula((...terms) => terms.join(" + "));
     return [figure("Sum", "", formula("{one} + {other}"), a, b), figure("Sum", "", sum, a, b)] as const;
   });
   expect([named.formula, named.substituted, named.value]).toEqual(["one + other", "3 + 4", 7]);
@@ -28,18 +36,18 @@ test("what is put off until somebody asks is worked out in the way of what it be
   const [explained, plain] = [explaining(() => lazy(three)), lazy(three)];
   expect(explained()).toMatchObject({label: "Clusters", value: 3});
   expect(explaining(() => plain())).toBe(3);
-  expect(explaining(() => inNumbers(three))).toBe(3);
-  expect(explaining(() => numberOf(placedAt("mc1", three())))).toBe(3);
+  expect(explaining(() => evaluateAsNumbers(three))).toBe(3);
+  expect(explaining(() => numberOf(withLocation("mc1", three())))).toBe(3);
 });
 
 test("what is remembered by currentWay() is worked out in each way by itself", () => {
   let made = 0;
-  const clusters = once(
+  const clusters = memoize(
     ({count}: {count: number}) => {
       made++;
       return fromScenario("clusters", "Clusters", "", count);
     },
-    (row) => [currentWay(), row]
+    (row) => [currentEvaluator(), row]
   );
   const row = {count: 2};
   expect([clusters(row), clusters(row)]).toEqual([2, 2]);

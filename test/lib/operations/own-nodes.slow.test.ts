@@ -1,11 +1,11 @@
 import {expect, test} from "vitest";
-import {growthOf} from "../../../src/lib/growth/growth.js";
-import {roomAhead, roomNow} from "../../../src/lib/growth/room.js";
+import {forecastGrowth} from "../../../src/lib/growth/growth.js";
+import {forecastHeadroom, roomNow} from "../../../src/lib/growth/room.js";
 import {nodeChanges, nodesVerdict} from "../../../src/lib/operations/own-nodes.js";
 import {nodesNeeded} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {summarizeForecast} from "../../../src/lib/risk/overview.js";
-import {atClusters} from "../../../src/lib/sizing/management.js";
+import {scaleScenario} from "../../../src/lib/sizing/management.js";
 import {type OwnNodes, ownNodesOf} from "../../../src/lib/sizing/own-nodes.js";
 import {nodeFigures, readCluster, scenarioOf} from "../../../src/lib/verify/cluster.js";
 import {resultsOf} from "../../../src/lib/verify/measurements.js";
@@ -102,7 +102,7 @@ test("nodeChanges(plan) enlarges a control plane that is too small", () => {
 test("summarizeForecast(ahead) begins with what a running cluster needs at once", () => {
   const file = written(lines).replace("1.5e+09", "2.0e+09").replace("4 16384256Ki", "2 4148044Ki");
   const {actions} = summarizeForecast(
-    growthOf(scenarioOf(readCluster(file), verify().queries, catalog), catalog, "2026-12-22")
+    forecastGrowth(scenarioOf(readCluster(file), verify().queries, catalog), catalog, "2026-12-22")
   );
   expect(actions.slice(0, 2).map(({date, what}) => `${date}: ${what}`)).toEqual([
     "2027-01-01: Raise the etcd quota",
@@ -116,14 +116,14 @@ test("nodesVerdict(plan) has the figure of the room, and names a quota that ends
   const [quota, first] = roomNow(planned.scenario, catalog).rows;
   expect([quota?.id, first?.clusters]).toEqual(["etcd-db", clusters]);
   const databaseAt = (count: number) =>
-    plan(atClusters(planned.scenario, count), catalog).demand.managementClusters[0]?.etcdDbMB.likely;
+    plan(scaleScenario(planned.scenario, count), catalog).demand.managementClusters[0]?.etcdDbMB.likely;
   expect(databaseAt(Number(quota?.clusters))).toBeLessThanOrEqual((0.75 * 2 ** 31) / 1e6);
   expect(databaseAt(Number(quota?.clusters) + 1)).toBeGreaterThan((0.75 * 2 ** 31) / 1e6);
   expect(sentence).toContain(`They can support ${clusters} clusters like yours (N+1, 20% headroom)`);
   expect(sentence).toContain(`you must raise the etcd quota to grow beyond ${quota?.clusters} clusters.`);
-  const ahead = growthOf({...planned.scenario, to: 4 * clusters, by: "2028-12"}, catalog, "2026-12-22");
+  const ahead = forecastGrowth({...planned.scenario, to: 4 * clusters, by: "2028-12"}, catalog, "2026-12-22");
   const until = ahead.months.find(({fleet}) => fleet.clusters > clusters)?.fleet.date;
-  expect(nodesVerdict(planned, catalog, roomAhead(ahead))).toMatchObject({enough: true, until});
+  expect(nodesVerdict(planned, catalog, forecastHeadroom(ahead))).toMatchObject({enough: true, until});
 });
 
 test.each([

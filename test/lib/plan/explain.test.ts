@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
-import {condition} from "../../../src/lib/model/bill.js";
+import {buildLineSelector} from "../../../src/lib/model/bill.js";
 import {type Explanation, explaining} from "../../../src/lib/model/explanation.js";
 import {explain} from "../../../src/lib/plan/explain.js";
-import {type Plan, plan, planWith} from "../../../src/lib/plan/plan.js";
+import {buildPlan, type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {fields} from "../../../src/lib/scenario/fields.js";
 import {presets} from "../../../src/lib/scenario/scenario.js";
 import {escaped} from "../../../src/lib/text/format.js";
@@ -67,7 +67,7 @@ test("every number of the plan is explained, down to inputs and cells of data/ t
   for (const {input} of presets) {
     for (const edition of ["none", "pro"] as const) {
       const planned = plan({...input, edition}, catalog);
-      const explained = explaining(() => planWith({...input, edition}, catalog));
+      const explained = explaining(() => buildPlan({...input, edition}, catalog));
       const numbers = numbersOf(planned).filter(([path]) => !path.startsWith("scenario."));
       const isSound = soundness(isLeaf);
       const unsound = numbers.filter(([path, value]) => {
@@ -145,7 +145,7 @@ function edit({cell}: Explanation, value: number): Catalog {
 
 test("explain(path) sums over the lines that meet a condition", () => {
   const planned = plan({...presets.find(({id}) => id === "regional")?.input, basis: "guide"}, catalog);
-  const etcd = explain(planned, catalog, `bill.${condition({role: "etcd"})}.total.vcpu.plan`);
+  const etcd = explain(planned, catalog, `bill.${buildLineSelector({role: "etcd"})}.total.vcpu.plan`);
   expect(etcd.value).toBe(240);
   expect(etcd.terms).toHaveLength(3);
   expect(evaluate(etcd)).toBe(240);
@@ -154,7 +154,9 @@ test("explain(path) sums over the lines that meet a condition", () => {
     {name: "b=c", share: 0.5}
   ];
   const odd = plan({clusters: 1_200, regions, basis: "guide"}, catalog);
-  expect(explain(odd, catalog, `bill.${condition({region: "us.east & co", role: "etcd"})}.nodes.plan`).value).toBe(5);
+  expect(
+    explain(odd, catalog, `bill.${buildLineSelector({region: "us.east & co", role: "etcd"})}.nodes.plan`).value
+  ).toBe(5);
 });
 
 test("explain(path) writes the formula with names and with values", () => {

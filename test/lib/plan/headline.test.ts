@@ -3,8 +3,8 @@ import {memo, recommendation} from "../../../src/lib/compare/memo.js";
 import {answer} from "../../../src/lib/export/compare.js";
 import {lossesOf} from "../../../src/lib/failure/losses.js";
 import {presentSentence} from "../../../src/lib/layout/compare.js";
-import {faultOf, layoutsOf} from "../../../src/lib/layout/layouts.js";
-import {inNumbers} from "../../../src/lib/model/value.js";
+import {layoutsOf, rejectionReason} from "../../../src/lib/layout/layouts.js";
+import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
 import {costHeadline, headline, isInfeasible} from "../../../src/lib/plan/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -41,7 +41,7 @@ test("every answer that tells a plan says first that it cannot be built", () => 
     costHeadline(planned, priced),
     presentSentence(
       planned,
-      inNumbers(() => lossesOf(planned, priced)),
+      evaluateAsNumbers(() => lossesOf(planned, priced)),
       priced
     )
   ];
@@ -51,7 +51,7 @@ test("every answer that tells a plan says first that it cannot be built", () => 
 test("what cannot be built is what the layouts page rules out", () => {
   const options = layoutsOf(single, catalog);
   expect(options.map(({plan}) => isInfeasible(plan))).toEqual([true, true, true, false, false]);
-  expect(options.map(({plan}) => faultOf(plan) !== "")).toEqual([true, true, true, false, false]);
+  expect(options.map(({plan}) => rejectionReason(plan) !== "")).toEqual([true, true, true, false, false]);
 });
 
 test("what cannot be built is neither the cheapest of a comparison nor recommended", () => {

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import {expect, test} from "vitest";
 import {type PriceBookId, priceBooks} from "../../../src/lib/catalog/price-books.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
-import {largestManaged, type Plan, plan} from "../../../src/lib/plan/plan.js";
+import {largestClusterDemand, type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {tierRows} from "../../../src/lib/plan/tiers.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalogs} from "../../priced.js";
@@ -46,7 +46,7 @@ function takesNamedStep(before: Plan, after: Plan, catalog: Catalog): boolean {
   const named = /Dedicated nodes are needed above about ([\d,]+) clusters per management cluster/.exec(
     row?.why ?? ""
   )?.[1];
-  expect(Number(named?.replace(",", "")) / Number(largestManaged(after)?.clusters)).toBeCloseTo(1, 1);
+  expect(Number(named?.replace(",", "")) / Number(largestClusterDemand(after)?.clusters)).toBeCloseTo(1, 1);
   const others = ({bought}: Plan) =>
     sum(bought?.lines ?? [], ({lineId, count, vcpu}) => (/observability$/.test(lineId) ? 0 : count.plan * vcpu.plan));
   expect(others(after)).toBeLessThanOrEqual(1.05 * others(before) + largestNode(after).vcpu);

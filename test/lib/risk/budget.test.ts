@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import {growthOf} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/growth.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {budgetOf} from "../../../src/lib/risk/budget.js";
 import {certainAsData, parametersOf, type UserSpreads} from "../../../src/lib/risk/parameters.js";
@@ -17,7 +17,7 @@ async function budgetWith(input: ScenarioInput, marked: UserSpreads) {
     const [, likely] = pointsOf(spread);
     return kind === "input" ? [] : [[id, {kind: "pert", low: likely, likely, high: likely}]];
   });
-  const ahead = growthOf(input, priced, TODAY);
+  const ahead = forecastGrowth(input, priced, TODAY);
   const budget = budgetOf(ahead, {...certainAsData, marks: {...Object.fromEntries(sure), ...marked}});
   return {...(ahead.money ?? expect.fail("there are prices")), budget: budget ?? Number.NaN};
 }
@@ -53,5 +53,5 @@ test("a budget is never below the plan, and there is none without prices", async
     {"price/price-level": spread(0.5, 0.6, 0.7)}
   );
   expect(budget).toBe(Math.round(total));
-  expect(budgetOf(growthOf({clusters: 60}, catalog, TODAY))).toBeUndefined();
+  expect(budgetOf(forecastGrowth({clusters: 60}, catalog, TODAY))).toBeUndefined();
 });

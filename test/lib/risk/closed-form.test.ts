@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
-import type {Rule} from "../../../src/lib/model/formula.js";
-import {figure, inWay, plainly} from "../../../src/lib/model/value.js";
+import type {Formula} from "../../../src/lib/model/formula.js";
+import {figure, numberEvaluator, withEvaluator} from "../../../src/lib/model/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {type Drawn, startRun} from "../../../src/lib/risk/columns.js";
 import {drawPlans, sampleOf} from "../../../src/lib/risk/draws.js";
@@ -41,10 +41,10 @@ function drawn(apply: (...values: number[]) => number): Float64Array {
   const sample = sampleOf(parameters, DRAWS, 1);
   let id = 0;
   const next = () => ({id: id++, values: new Float64Array(DRAWS)});
-  const {way} = startRun(() => plainly, DRAWS, next);
+  const {way} = startRun(() => numberEvaluator, DRAWS, next);
   const columns = parameters.map((_, index): Drawn => ({...next(), values: sample.valuesOf(index)}));
-  const rule: Rule = {names: [], write: () => "", apply};
-  const result = inWay(way, () => figure("", "", rule, ...columns));
+  const rule: Formula = {names: [], write: () => "", apply};
+  const result = withEvaluator(way, () => figure("", "", rule, ...columns));
   return typeof result === "number" ? new Float64Array(DRAWS).fill(result) : result.values;
 }
 

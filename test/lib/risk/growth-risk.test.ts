@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import {growthAt, growthFrom, scenarioAt} from "../../../src/lib/growth/fleet.js";
+import {fleetAtMonth, resolveGrowthSettings, scenarioAt} from "../../../src/lib/growth/fleet.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {growthRisk} from "../../../src/lib/risk/growth-risk.js";
 import {certainAsData, parametersOf} from "../../../src/lib/risk/parameters.js";
@@ -11,7 +11,7 @@ import {onprem as priced} from "../../priced.js";
 
 const TODAY = "2026-11-22";
 const growthOf = (input: {clusters: number; machines?: number}, settings: object) =>
-  growthFrom({...completeScenario(input, catalog), ...settings}, TODAY);
+  resolveGrowthSettings({...completeScenario(input, catalog), ...settings}, TODAY);
 
 test("bands of each drawn month are those of that month's plan", () => {
   const input = {clusters: 300};
@@ -20,7 +20,7 @@ test("bands of each drawn month are those of that month's plan", () => {
   const {bands, months} = growthRisk(growth, priced, uncertainty);
   expect(months).toEqual(Array.from({length: 13}, (_, month) => month));
   for (const month of [0, 5, 12]) {
-    const fleet = scenarioAt(growth.scenario, growthAt(month, growth));
+    const fleet = scenarioAt(growth.scenario, fleetAtMonth(month, growth));
     const {risk} = riskOf({clusters: fleet.clusters, machines: fleet.machines}, priced, uncertainty);
     const {p10, p50, p90} = risk.results.month ?? {};
     expect(bands.cost?.[month]).toEqual({month, p10, p50, p90});

@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import {aheadOf} from "../../../src/lib/growth/outlook.js";
+import {summarizeGrowth} from "../../../src/lib/growth/outlook.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {layoutsAhead} from "../../../src/lib/risk/layouts-ahead.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -21,7 +21,7 @@ test("layoutsAhead(input) has for each layout the total that the plan has once i
       const set = Object.entries(changes).filter(([, value]) => !isCurrent && value !== undefined);
       const {scenario} = plan({...input, ...Object.fromEntries(set)}, catalog);
       expect(usd).toBeGreaterThan(0);
-      expect(usd).toBe(aheadOf(scenario, catalog, today)?.outlook.money?.tco);
+      expect(usd).toBe(summarizeGrowth(scenario, catalog, today)?.outlook.money?.tco);
     }
   }
 });

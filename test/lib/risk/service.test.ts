@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import {aheadOf} from "../../../src/lib/growth/outlook.js";
+import {summarizeGrowth} from "../../../src/lib/growth/outlook.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {parseUncertainty} from "../../../src/lib/risk/link.js";
 import type {RiskSetting} from "../../../src/lib/risk/questions.js";
@@ -68,7 +68,7 @@ test("desk.answer(setting, {about: overview}) has the years and the tiers of the
   const answer = await open().answer({...setting, input}, {about: "overview", today});
   const forecast = await open().answer({...setting, input}, {about: "forecast", today});
   const {scenario} = plan(input, priced);
-  const {room, actions} = aheadOf(scenario, priced, today) ?? {};
+  const {room, actions} = summarizeGrowth(scenario, priced, today) ?? {};
   const {enough, months, shortages} = forecast;
   expect([{rows: answer.utilization, enough, months, shortages}, forecast.actions]).toEqual([room, actions]);
   expect(Object.keys(answer.tierPrices)).toContain("etcd");

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {
+  type Distribution,
   pointsOf,
   quantilesOf,
   quantilesOfFigure,
   quantilesOfPrice,
-  type Spread,
   spreadProblem
 } from "../../../src/lib/risk/spread.js";
 import {realInRange} from "../../distributions.js";
@@ -100,7 +100,9 @@ test("quantiles rise with the share and stay within low and high", () => {
     .map((points) => points.sort((a, b) => a - b) as [number, number, number]);
   fc.assert(
     fc.property(three, fc.boolean(), ([low, likely, high], isPert) => {
-      const spread: Spread = isPert ? pert(low, likely, high) : {kind: "quantiles", p10: low, p50: likely, p90: high};
+      const spread: Distribution = isPert
+        ? pert(low, likely, high)
+        : {kind: "quantiles", p10: low, p50: likely, p90: high};
       const values = quantilesOf(spread, shares);
       for (let i = 1; i < values.length; i++) expect(values[i]).toBeGreaterThanOrEqual(values[i - 1] ?? 0);
       if (!isPert) return;

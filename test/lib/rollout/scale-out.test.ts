@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {inNumbers} from "../../../src/lib/model/value.js";
+import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {rollout} from "../../../src/lib/rollout/rollout.js";
 import {closestCurve, scaleOut, tunedSteps} from "../../../src/lib/rollout/scale-out.js";
@@ -91,7 +91,7 @@ test("closestCurve(points) lies closer than any curve beside it", () => {
   );
 });
 
-const at = (clusters: number) => inNumbers(() => scaleOut(clusters, catalog));
+const at = (clusters: number) => evaluateAsNumbers(() => scaleOut(clusters, catalog));
 
 // golden-domain G61, from S003
 test("scaleOut(clusters) lies within five minutes of what Metal3 measured", () => {

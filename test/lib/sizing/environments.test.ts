@@ -7,7 +7,7 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
 import {parseField} from "../../../src/lib/scenario/parse.js";
-import {atClusters} from "../../../src/lib/sizing/management.js";
+import {scaleScenario} from "../../../src/lib/sizing/management.js";
 import {catalog} from "../../library.js";
 import {decidedScenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -95,7 +95,7 @@ test("a number that is set goes where most is managed, and leaves no environment
 
 test("the room ends where the first environment needs another management cluster", () => {
   const {scenario, room} = planOf("clusters=100&environments=a:70%,b:30%");
-  const at = (clusters: number) => plan(atClusters(scenario, clusters), catalog).management.clusters;
+  const at = (clusters: number) => plan(scaleScenario(scenario, clusters), catalog).management.clusters;
   expect([at(room.clusters), at(room.clusters + 1), room.next?.managementClusters]).toEqual([2, 3, 3]);
   expect(room.clusters).toBeCloseTo(planOf("clusters=100").room.clusters / 0.7, -1);
 });

@@ -1,9 +1,10 @@
 import {expect, test} from "vitest";
-import {inNumbers} from "../../../src/lib/model/value.js";
+import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
 import {rungAt} from "../../../src/lib/sizing/guide.js";
 import {catalog} from "../../library.js";
 
-const rung = (clusters: number, machines = clusters * 10) => inNumbers(() => rungAt(clusters, machines, catalog));
+const rung = (clusters: number, machines = clusters * 10) =>
+  evaluateAsNumbers(() => rungAt(clusters, machines, catalog));
 const shape = ({etcd, apiServer, controller}: ReturnType<typeof rung>) => [
   etcd.count,
   etcd.vcpu,

@@ -1,11 +1,11 @@
 import {sum} from "d3-array";
 import {expect, test} from "vitest";
 import {platformIds, providers} from "../../../src/lib/catalog/vocabulary.js";
-import {inNumbers} from "../../../src/lib/model/value.js";
+import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
-import {contextOf} from "../../../src/lib/sizing/context.js";
+import {createSizingContext} from "../../../src/lib/sizing/context.js";
 import {largestNode} from "../../../src/lib/sizing/hardware.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {clouds, onprem} from "../../price-books.js";
@@ -95,14 +95,16 @@ test("largestNode() is the largest shape of each cloud's price book", () => {
     expect(shapes.length).toBeGreaterThan(10);
     const most = Math.max(...shapes.map(({vcpu}) => vcpu));
     const memoryGiB = Math.max(...shapes.filter(({vcpu}) => vcpu === most).map((shape) => shape.memoryGiB));
-    const context = inNumbers(() => contextOf(completeScenario({priceBook: id}, catalog), catalog));
+    const context = evaluateAsNumbers(() => createSizingContext(completeScenario({priceBook: id}, catalog), catalog));
     expect([id, largestNode(context)]).toEqual([id, {vcpu: most, memoryGiB}]);
   }
 });
 
 test("largestNode() on hosts of one's own is what a host leaves for machines", () => {
   const likely = (name: string) => onprem.host.find(({id}) => id === `onprem/${name}`)?.likely ?? Number.NaN;
-  const context = inNumbers(() => contextOf(completeScenario({priceBook: "onprem"}, catalog), catalog));
+  const context = evaluateAsNumbers(() =>
+    createSizingContext(completeScenario({priceBook: "onprem"}, catalog), catalog)
+  );
   expect(largestNode(context)).toEqual({
     vcpu: likely("cores") - likely("cvm-cores") - likely("host-reserve-cores"),
     memoryGiB: likely("memory-gib") - likely("cvm-memory-gib") - likely("host-reserve-memory-gib")

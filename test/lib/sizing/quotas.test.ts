@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {growthOf} from "../../../src/lib/growth/growth.js";
-import {actionsOf} from "../../../src/lib/growth/outlook.js";
-import {roomAhead, roomNow} from "../../../src/lib/growth/room.js";
-import {inNumbers} from "../../../src/lib/model/value.js";
+import {forecastGrowth} from "../../../src/lib/growth/growth.js";
+import {scheduleActions} from "../../../src/lib/growth/outlook.js";
+import {forecastHeadroom, roomNow} from "../../../src/lib/growth/room.js";
+import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {quotaLines} from "../../../src/lib/plan/open-quotas.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {atClusters, regionLoads} from "../../../src/lib/sizing/management.js";
+import {regionLoads, scaleScenario} from "../../../src/lib/sizing/management.js";
 import {managersIn, quotasOf as quotasFor, quotasOver, quotasText} from "../../../src/lib/sizing/quotas.js";
 import {catalog} from "../../library.js";
 
@@ -142,9 +142,9 @@ test("a quota is enough for every cluster before the one at which it ends, and n
 
 /** The quotas of the fleet grown or shrunk to a number of clusters, with the management clusters of its plan. */
 function quotasAt(planned: Plan, clusters: number) {
-  const scenario = atClusters(planned.scenario, clusters);
+  const scenario = scaleScenario(planned.scenario, clusters);
   const regions = regionLoads(scenario.regions, scenario);
-  return inNumbers(() => quotasFor({scenario, regions, managers: managersIn(planned)}, catalog).quotas);
+  return evaluateAsNumbers(() => quotasFor({scenario, regions, managers: managersIn(planned)}, catalog).quotas);
 }
 
 test("a fleet is not told to ask before a cluster that it has long since", () => {
@@ -232,11 +232,11 @@ test.each([
 test("a quota that was entered ends the room, and is asked for when the fleet grows beyond it", () => {
   const fleet = {...three, priceBook: "onprem", to: 15, by: "2028-01-01", start: "2027-01-01"} as const;
   const entered = {"azure/vcpu": 350, "azure/family-vcpu": 5_000, "azure/public-ips": 500};
-  const ahead = growthOf({...fleet, quota: entered}, catalog, "2026-12-01");
-  const {enough, rows} = roomAhead(ahead);
+  const ahead = forecastGrowth({...fleet, quota: entered}, catalog, "2026-12-01");
+  const {enough, rows} = forecastHeadroom(ahead);
   expect([enough, rows[0]]).toMatchObject([9, {id: "azure/vcpu", used: 108, capacity: 350, clusters: 9}]);
   const tenth = ahead.months.find(({fleet}) => fleet.clusters >= 10)?.fleet.date;
-  expect(actionsOf(ahead, catalog).filter(({kind}) => kind === "quota")).toMatchObject([
+  expect(scheduleActions(ahead, catalog).filter(({kind}) => kind === "quota")).toMatchObject([
     {neededBy: tenth, why: expect.stringContaining("Ask Azure for an increase to 540 vCPU (currently 350).")}
   ]);
   expect(roomNow(plan(fleet, catalog).scenario, catalog).enough).toBeGreaterThan(9);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import {expect, test} from "vitest";
 import {parseClasses} from "../../../src/lib/scenario/parse.js";
 import {completeScenario, scenarioProblem} from "../../../src/lib/scenario/scenario.js";
-import {atClusters} from "../../../src/lib/sizing/management.js";
+import {scaleScenario} from "../../../src/lib/sizing/management.js";
 import {catalog} from "../../library.js";
 import {classes} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -12,10 +12,10 @@ const complete = (input: Parameters<typeof completeScenario>[0]) => completeScen
 test("atClusters(scenario) scales the classes of a fleet, and leaves out those without clusters", () => {
   const mixed = complete({classes: parseClasses("edge:60:1:0:0,standard:30:3:17:1,large:10:3:97:2")});
   const at = (clusters: number) => {
-    const scaled = atClusters(mixed, clusters);
+    const scaled = scaleScenario(mixed, clusters);
     return [scaled.clusters, scaled.machines, ...scaled.classes.map((row) => row.clusters)];
   };
-  expect(atClusters(mixed, 100)).toEqual(mixed);
+  expect(scaleScenario(mixed, 100)).toEqual(mixed);
   expect(at(1_000)).toEqual([1_000, 16_600, 600, 300, 100]);
   expect(at(3)).toEqual([3, 121, 1, 1, 1]);
   expect(at(2)).toEqual([2, 21, 1, 1]);
@@ -26,12 +26,12 @@ test("atClusters(scenario) of classes holds, and more clusters never have fewer 
   fc.assert(
     fc.property(classes, fc.integer({min: 1, max: 49_999}), (list, clusters) => {
       const start = complete({classes: list});
-      const [fewer, more] = [atClusters(start, clusters), atClusters(start, clusters + 1)];
+      const [fewer, more] = [scaleScenario(start, clusters), scaleScenario(start, clusters + 1)];
       expect(completeScenario(fewer, catalog)).toEqual(fewer);
       expect(scenarioProblem(fewer)).toBeUndefined();
       expect(fewer.clusters).toBe(clusters);
       expect(more.machines).toBeGreaterThanOrEqual(fewer.machines);
-      expect(atClusters(start, start.clusters)).toEqual(start);
+      expect(scaleScenario(start, start.clusters)).toEqual(start);
     }),
     {numRuns: tries(200)}
   );

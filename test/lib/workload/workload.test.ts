@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {levels} from "../../../src/lib/model/estimates.js";
-import type {Numbers} from "../../../src/lib/model/value.js";
+import type {Evaluated} from "../../../src/lib/model/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {WorkloadInput} from "../../../src/lib/workload/fields.js";
 import type {WorkloadFigure} from "../../../src/lib/workload/figures.js";
@@ -15,10 +15,10 @@ import {workloadInput} from "../../workload-input.js";
 const tables = {catalog, reference};
 const fleet = plan({clusters: 300}, catalog);
 const of = (input: WorkloadInput, from = fleet) => workload(from, input, tables);
-const likely = (figure: Numbers<WorkloadFigure>) => figure.likely;
+const likely = (figure: Evaluated<WorkloadFigure>) => figure.likely;
 const overLimits = (limits: Workload["limits"]) => limits.filter(({status}) => status === "over");
 
-function at({figures}: Workload, id: string): Numbers<WorkloadFigure> {
+function at({figures}: Workload, id: string): Evaluated<WorkloadFigure> {
   const figure = figures[id];
   if (!figure) throw new Error(`no figure ${id}`);
   return figure;

@@ -2,7 +2,7 @@ import type {ConfigComponent} from "../../catalog/flags.js";
 import type {ConfigTables} from "../../catalog/tables.js";
 import {factsOf, managerOf, ownProviders} from "../../catalog/vocabulary.js";
 import {rowsOf} from "../flags.js";
-import {type Line, partsOf, plain} from "./lines.js";
+import {type Line, plain, scanDocuments} from "./lines.js";
 import {managerFlag, providerName} from "./operator.js";
 
 export interface FlagUse {
@@ -96,7 +96,7 @@ export function findFlags(text: string, tables: ConfigTables) {
     }
     accounts.push(...accountsOn(line, made));
   };
-  for (const lines of partsOf(text, (word) => names.has(word))) {
+  for (const lines of scanDocuments(text, (word) => names.has(word))) {
     const ofDocument = kubernetesOn(lines.find(kubernetesOn));
     for (const line of lines) read(line, ofDocument);
   }

@@ -1,4 +1,4 @@
-import {jsonOrNothing} from "../../text/parse.js";
+import {tryParseJson} from "../../text/parse.js";
 
 /** A line of a text with those above and beside it by its depth, so that YAML, JSON, units and scripts are read alike. */
 export interface Line {
@@ -36,7 +36,7 @@ const LONG_LIST = 2_000;
  *
  * @param isHeading whether a word that stands alone says whose the flags after it are
  */
-export function* partsOf(text: string, isHeading: (word: string) => boolean): Generator<readonly Line[]> {
+export function* scanDocuments(text: string, isHeading: (word: string) => boolean): Generator<readonly Line[]> {
   let lines: Line[] = [];
   const root = {number: 0, key: "", value: "", depth: -1, siblings: NOTHING, heading: ""};
   let last: Line = {...root, below: NOTHING, headingBelow: ""};
@@ -72,7 +72,7 @@ function* unquoted(pieces: Iterable<Piece>): Generator<Piece> {
   for (const piece of pieces) {
     const {number, content, depth} = piece;
     const [, key = "", quoted] = (content.includes("\\n") && /^(\S+:\s+)?(".*"),?$/.exec(content)) || [];
-    const text = quoted && jsonOrNothing(quoted);
+    const text = quoted && tryParseJson(quoted);
     yield typeof text === "string" ? {number, content: key.trim(), depth} : piece;
     if (typeof text === "string")
       for (const inner of piecesOf(text)) yield {number, content: inner.content, depth: depth + 1 + inner.depth};
@@ -157,7 +157,7 @@ function* jsonLines(text: string): Generator<string> {
       if (line) yield indented();
       [line, depth] = ["", depth - 1];
     }
-    line += token === ":" ? ": " : token.includes("\\u") ? JSON.stringify(jsonOrNothing(token) ?? "") : token;
+    line += token === ":" ? ": " : token.includes("\\u") ? JSON.stringify(tryParseJson(token) ?? "") : token;
     if (token !== "{" && token !== "[" && token !== ",") continue;
     yield indented();
     [line, depth] = ["", depth + Number(token !== ",")];

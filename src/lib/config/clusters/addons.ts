@@ -3,7 +3,7 @@ import {type ConfigFile, configFile} from "../config-file.js";
 import type {ConfigContext} from "../context.js";
 import {argumentOf} from "../flags.js";
 import {hasTemplates} from "../providers.js";
-import {objectsOf, type Places, settingsOf, templateYaml} from "../yaml.js";
+import {objectsOf, settingsOf, type TemplateParams, templateYaml} from "../yaml.js";
 
 const PATH = "clusters/addons.yaml";
 
@@ -52,7 +52,7 @@ function chartProxies(row: Addon, context: ConfigContext) {
   const {mtu, isRouted} = tables.providerTemplates.find((one) => one.provider === provider) ?? {};
   const places = {isRouted, mtu, arguments: values.map(argumentOf)};
   const text = templateYaml(objectsOf(tables, `values/${addon === "cni" ? addon : id}`, places), {once: true});
-  const proxy = (own: Places) => objectsOf(tables, "chart-proxy", {...row, labels: addonLabels([row]), ...own});
+  const proxy = (own: TemplateParams) => objectsOf(tables, "chart-proxy", {...row, labels: addonLabels([row]), ...own});
   const definitions = crdChart ? proxy({chart: crdChart, release: `${release}-definitions`, values: undefined}) : [];
   return {objects: [...definitions, ...proxy({values: text})], values};
 }

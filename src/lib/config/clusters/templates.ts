@@ -11,7 +11,14 @@ import {type ConfigContext, type FleetContext, variable} from "../context.js";
 import {metricsLabels} from "../monitoring/prometheus.js";
 import {makesClusters} from "../providers.js";
 import {clusterApi} from "../versions.js";
-import {filledIn, kustomization, objectsOf, type Places, scriptFile, templateYaml} from "../yaml.js";
+import {
+  kustomization,
+  objectsOf,
+  renderObjectTemplate,
+  scriptFile,
+  type TemplateParams,
+  templateYaml
+} from "../yaml.js";
 import {addonLabels, addonLines, addonsOf} from "./addons.js";
 import {startupTime} from "./creation.js";
 import {type ClusterSize, templateSizes} from "./sizes.js";
@@ -42,7 +49,7 @@ export function infrastructureOf(context: ConfigContext) {
     diskGB: systemDisk(catalog).value,
     clusterNameArgument: api.isV1beta2 ? "2/value" : "cluster-name"
   };
-  return {row, ...(filledIn(template, places) as typeof template)};
+  return {row, ...(renderObjectTemplate(template, places) as typeof template)};
 }
 
 /** A provider whose versions the catalogue does not follow is taken at its newest. */
@@ -140,7 +147,7 @@ export function clusterContextOf(context: FleetContext) {
   const {machines, row} = infrastructure;
   const api = clusterApi(context);
   const startup = startupTime(context);
-  const common: Places = {
+  const common: TemplateParams = {
     annotations: undefined,
     remediation: undefined,
     ...row,
@@ -159,7 +166,7 @@ export function clusterContextOf(context: FleetContext) {
     controlPlaneMachine: machines["control-plane"],
     workerMachine: machines.worker
   };
-  const make = (id: string, places: Places = {}) => objectsOf(context.tables, id, {...common, ...places});
+  const make = (id: string, places: TemplateParams = {}) => objectsOf(context.tables, id, {...common, ...places});
   return {
     api: api.version,
     infrastructure,
@@ -185,7 +192,7 @@ function deletionSeconds(context: Pick<FleetContext, "tables">) {
 function kubeadmValues(
   {kubeletArgs, controllerManagerArgs, etcdDataDir, setup, nodeName}: Infrastructure,
   isV1beta2: boolean
-): Places {
+): TemplateParams {
   const extraArgs = (args: Readonly<Record<string, string>>) =>
     isV1beta2 ? Object.entries(args).map(([name, value]) => ({name, value})) : args;
   return {
@@ -256,7 +263,7 @@ function plannedChanges({controlPlaneMachines, workers}: ClusterSize, makers: Cl
   ];
 }
 
-const isFields = (value: unknown): value is Places => value?.constructor === Object;
+const isFields = (value: unknown): value is TemplateParams => value?.constructor === Object;
 const merged = (one: unknown, other: unknown): unknown =>
   isFields(one) && isFields(other)
     ? {...one, ...Object.fromEntries(Object.entries(other).map(([key, value]) => [key, merged(one[key], value)]))}

@@ -3,7 +3,7 @@ import {isMinor} from "../../catalog/versions.js";
 import {type ConfigFile, configFile} from "../config-file.js";
 import {type ConfigContext, isSmall, managerNamespace, shardNumbers, variable} from "../context.js";
 import {argumentOf, changedOf} from "../flags.js";
-import {filledText, manifestFile, objectsOf, type Places, scriptFile, templateYaml} from "../yaml.js";
+import {manifestFile, objectsOf, renderTextTemplate, scriptFile, type TemplateParams, templateYaml} from "../yaml.js";
 import {
   helpers,
   type Installed,
@@ -35,13 +35,13 @@ export function kustomizeFiles(context: ConfigContext): ConfigFile[] {
         ]),
     configFile({
       path: "controllers/README.md",
-      text: filledText(fileIn(context.tables.scripts, "readme/controllers.md"), places),
+      text: renderTextTemplate(fileIn(context.tables.scripts, "readme/controllers.md"), places),
       about: "How to apply the patches, which settings keep their defaults and what is not generated."
     })
   ];
 }
 
-function installPlaces(managers: readonly TunedManager[], context: ConfigContext): Places {
+function installPlaces(managers: readonly TunedManager[], context: ConfigContext): TemplateParams {
   const {plan, versions} = context;
   const {shards} = plan.management;
   const products = productsOf(managers, context);

@@ -1,8 +1,8 @@
 import {configRule} from "../../catalog/flags.js";
-import {estimateOf, inNumbers} from "../../model/value.js";
-import {contextOf} from "../../sizing/context.js";
+import {estimateOf, evaluateAsNumbers} from "../../model/value.js";
+import {createSizingContext} from "../../sizing/context.js";
 import {contextOfPart} from "../../sizing/environments.js";
-import {platformOf, requestRange, watchedBy} from "../../sizing/platform.js";
+import {requestRange, resolvePlatform, watchedBy} from "../../sizing/platform.js";
 import type {ConfigFile} from "../config-file.js";
 import {type ConfigContext, isSmall, largestDemand} from "../context.js";
 import {scriptFile} from "../yaml.js";
@@ -11,8 +11,8 @@ import {scriptFile} from "../yaml.js";
 export function memoryLimits(config: ConfigContext): ConfigFile[] {
   const {plan, catalog} = config;
   const demand = largestDemand(config);
-  const context = contextOfPart(demand.id, plan.management, contextOf(plan.scenario, catalog));
-  const {components} = platformOf(context);
+  const context = contextOfPart(demand.id, plan.management, createSizingContext(plan.scenario, catalog));
+  const {components} = resolvePlatform(context);
   const [floor, step] = [configRule(config, "manager-memory-floor"), configRule(config, "manager-memory-step")];
   const inSteps = (...mib: number[]) => mib.map((one) => step * Math.ceil(one / step)).join(" ");
   const rows = catalog.components.filter(
@@ -20,13 +20,14 @@ export function memoryLimits(config: ConfigContext): ConfigFile[] {
   );
   const calls = catalog.watchers.flatMap((pod) => {
     const row = rows.findLast(({id}) => pod.components.includes(id));
-    const cache = (kB: number) => (kB * 1_000 * inNumbers(() => watchedBy(pod, demand, context))) / 2 ** 20;
+    const cache = (kB: number) => (kB * 1_000 * evaluateAsNumbers(() => watchedBy(pod, demand, context))) / 2 ** 20;
     if (!row) return [];
     return `limit_memory ${pod.selector} ${inSteps(pod.requestMiB + cache(pod.likely), floor + 1_024 * row.memoryGiB + cache(pod.high))}`;
   });
   const operators = components.find(({row}) => row.id === "own");
   const gib =
-    operators && inNumbers(() => estimateOf(requestRange({...operators, count: undefined}, demand, context).memoryGiB));
+    operators &&
+    evaluateAsNumbers(() => estimateOf(requestRange({...operators, count: undefined}, demand, context).memoryGiB));
   const places = {calls, own: gib && inSteps(1_024 * gib.likely, 1_024 * gib.high)};
   return isSmall(config) && !operators ? [] : [scriptFile("controllers/limit-memory.sh", config, {places})];
 }

@@ -4,7 +4,7 @@ import {defaultOf as capiDefault} from "../../catalog/versions.js";
 import {type CapiComponent, factsNamed, type Manager} from "../../catalog/vocabulary.js";
 import type {BillLine} from "../../model/bill.js";
 import {ruleValue} from "../../model/rows.js";
-import {inNumbers} from "../../model/value.js";
+import {evaluateAsNumbers} from "../../model/value.js";
 import {constantRowOf, limitRowOf} from "../../sizing/context.js";
 import {paceOf, perSync, qpsFor, workersFor} from "../../sizing/controllers.js";
 import {controllersAt} from "../../sizing/limit-use.js";
@@ -50,7 +50,7 @@ function syncSettings(shipped: ShippedManager, context: ConfigContext): ConfigVa
   }
   const restart = largestDemand(context).controllers.find(({id}) => id === shipped.manager)?.tunedRestartMinutes;
   const catchUp = Math.ceil(restart?.likely ?? 0);
-  const longest = inNumbers(() => ruleValue(context.catalog, "longest-sync-period"));
+  const longest = evaluateAsNumbers(() => ruleValue(context.catalog, "longest-sync-period"));
   if (catchUp > syncPeriodMin && longest > syncPeriodMin) {
     const times = configRule(context, "sync-period-restarts");
     const why = `The controller needs ${catchUp} minutes to catch up after a restart, and must finish before the next resync. The period is ${times} times that long, up to ${longest} minutes. Formula: min(${longest}, ${times} × ${catchUp})`;
@@ -169,7 +169,7 @@ function rateOf(shipped: ShippedManager, context: ConfigContext) {
   const {id: cluster, controllers} = largestDemand(context);
   const controller = controllers.find(({id}) => id === shipped.manager);
   const calls = likelyCalls(shipped, context);
-  const share = inNumbers(() => ruleValue(context.catalog, "qps-used"));
+  const share = evaluateAsNumbers(() => ruleValue(context.catalog, "qps-used"));
   const given = defaultNumber(QPS, shipped, context);
   const needed = qpsFor.apply(given, calls, share);
   const scaled = scaledDefault(shipped, QPS, context);
@@ -190,7 +190,7 @@ const atLeast = (scaled: number) =>
 
 function workersAt(rate: number, given: number, context: ConfigContext) {
   const seconds = constantRowOf("seconds-per-reconcile", context.catalog).likely;
-  const busy = inNumbers(() => ruleValue(context.catalog, "workers-busy"));
+  const busy = evaluateAsNumbers(() => ruleValue(context.catalog, "workers-busy"));
   return {
     value: workersFor.apply(given, rate, seconds, busy),
     formula: workersFor.write(String(given), sixDigits(rate), String(seconds), String(busy)),
@@ -242,7 +242,7 @@ function hostsAtOnce(context: ConfigContext): number {
 }
 
 function createdAtOnce({plan, catalog}: Pick<ConfigContext, "plan" | "catalog">): number {
-  return inNumbers(() => paceOf({scenario: plan.scenario, catalog}).atOnce);
+  return evaluateAsNumbers(() => paceOf({scenario: plan.scenario, catalog}).atOnce);
 }
 
 /** Environment variables of a manager; only the Bare Metal Operator has one that scales it and no flag for it. */

@@ -5,7 +5,7 @@ import {withWindows} from "../../sizing/targets.js";
 import {addMatcher, excludeForwardedSeries} from "../../text/promql.js";
 import {type ConfigFile, configFile} from "../config-file.js";
 import {CLUSTER_LABEL, type FleetContext, largestDemand} from "../context.js";
-import {filledIn, type Places, plannedValues} from "../yaml.js";
+import {plannedValues, renderObjectTemplate, type TemplateParams} from "../yaml.js";
 
 export function dashboardFile(context: FleetContext, isServed = (_expr: string) => true): ConfigFile {
   const {panels, manifests} = context.tables;
@@ -27,7 +27,7 @@ export function dashboardFile(context: FleetContext, isServed = (_expr: string) 
   }));
   return configFile({
     path: "monitoring/dashboard.json",
-    text: `${JSON.stringify(filledIn(documents[0], {panels: filled}), null, 2)}\n`,
+    text: `${JSON.stringify(renderObjectTemplate(documents[0], {panels: filled}), null, 2)}\n`,
     about,
     values: served.flatMap((panel) =>
       [boundOf(panel) ?? []].flat().map((one) => ({...one, name: `${panel.title} (red threshold)`}))
@@ -43,7 +43,7 @@ export function panelQuery({id}: Pick<Panel, "id">, {operations, plan, catalog}:
 }
 
 /** Panels turn red beyond what the management clusters carry, at the machines that the plan has for each cluster. */
-function boundPlaces(context: FleetContext): Places {
+function boundPlaces(context: FleetContext): TemplateParams {
   const {scenario, room, targets} = context.plan;
   const carried = (count: number) => Math.max(count, Math.floor((room.clusters * count) / scenario.clusters));
   const [clusters, machines] = [carried(scenario.clusters), carried(scenario.machines)];

@@ -6,7 +6,7 @@ import type {ConfigFile} from "../config-file.js";
 import {type ConfigContext, type FleetContext, largestDemand} from "../context.js";
 import {argumentOf} from "../flags.js";
 import {clusterApi} from "../versions.js";
-import {manifestFile, objectsOf, type Places, plannedValues, settingsOf, toYaml} from "../yaml.js";
+import {manifestFile, objectsOf, plannedValues, settingsOf, type TemplateParams, toYaml} from "../yaml.js";
 import {memoryPlaces, scrapeTimes} from "./prometheus.js";
 
 /** The 250 MiB that the project advises to start with, in steps of 64. Source: kube-state-metrics, Resource recommendation. */
@@ -51,7 +51,7 @@ export function stateMetricsFiles(context: FleetContext): ConfigFile[] {
 export const stateMetricsOf = ({tables, versions}: Pick<ConfigContext, "tables" | "versions">) =>
   tables.stateMetrics.filter((row) => appliesAt(row, versions.capi));
 
-function resourceOf(own: readonly StateMetric[], {tables}: FleetContext): Places {
+function resourceOf(own: readonly StateMetric[], {tables}: FleetContext): TemplateParams {
   const prefix = `capi_${own[0]?.object.toLowerCase()}`;
   const metrics = own.flatMap(({metric, help, type, path, labels, states}) => {
     const paths = labels.map((label) => label.split("=")).map(([name, path = ""]) => [name, path.split(".")]);

@@ -1,12 +1,12 @@
 import {range} from "d3-array";
 import type {Estimate} from "../../model/estimates.js";
 import {ruleRow} from "../../model/rows.js";
-import {inNumbers} from "../../model/value.js";
+import {evaluateAsNumbers} from "../../model/value.js";
 import {allManaged} from "../../plan/plan.js";
-import {contextOf} from "../../sizing/context.js";
+import {createSizingContext} from "../../sizing/context.js";
 import type {Demand} from "../../sizing/demand.js";
 import {usesThanos} from "../../sizing/figures.js";
-import {prometheusParts as plannedParts, prometheusVolume} from "../../sizing/node-sizes.js";
+import {prometheusShardCount as plannedParts, prometheusVolume} from "../../sizing/node-sizes.js";
 import {type ConfigFile, plannedValue} from "../config-file.js";
 import {
   clusterNamespaces,
@@ -30,7 +30,9 @@ import {manifestFile, manifestText, plannedValues} from "../yaml.js";
 export function prometheusParts(context: Pick<FleetContext, "plan" | "catalog">): number {
   const {plan, catalog} = context;
   const isOnOwnNodes = plan.bill.some(({role}) => role === "observability");
-  return inNumbers(() => plannedParts(largestDemand(context), isOnOwnNodes, contextOf(plan.scenario, catalog)));
+  return evaluateAsNumbers(() =>
+    plannedParts(largestDemand(context), isOnOwnNodes, createSizingContext(plan.scenario, catalog))
+  );
 }
 
 /** What the names of its pods end in: 0 and 1, then shard-1-0. Source: Prometheus operator, prometheusNameByShard. */
@@ -176,7 +178,7 @@ function memoryOf(demand: Demand, {plan}: FleetContext) {
 const volumeOf = ({prometheusDiskGB}: Demand, {plan, catalog}: FleetContext) =>
   `${Math.max(
     10,
-    inNumbers(() => prometheusVolume(prometheusDiskGB.likely, contextOf(plan.scenario, catalog)))
+    evaluateAsNumbers(() => prometheusVolume(prometheusDiskGB.likely, createSizingContext(plan.scenario, catalog)))
   )}G`;
 
 const MIB_PER_GB = 953.674;

@@ -1,7 +1,7 @@
 // Decides what `config --out` writes into a folder, so that the user's values survive. `config --diff` reports the same
 // result.
 
-import {messageOf} from "../../text/parse.js";
+import {errorMessage} from "../../text/parse.js";
 import type {ConfigFile} from "../config-file.js";
 import type {FleetContext} from "../context.js";
 import {filesFor, isGenerated, listVariables, partsIn} from "../files.js";
@@ -121,7 +121,7 @@ function findEditedAddresses({paths, extract}: AddressSetting, read: ReadFile): 
     try {
       return extract(text);
     } catch (error) {
-      throw new Error(`${path} ${messageOf(error)}`);
+      throw new Error(`${path} ${errorMessage(error)}`);
     }
   });
   return lists.find((list) => !list.every(isPlaceholder));
