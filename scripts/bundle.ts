@@ -6,7 +6,7 @@ import {basename, dirname, join, relative, resolve} from "node:path";
 import {build, type Metafile, type Plugin, transform} from "esbuild";
 import {configTables, helpTemplate, library, priceBook, verifyTables} from "../src/data/tables.js";
 import {priceBooks} from "../src/lib/catalog/price-books.js";
-import {memoize} from "../src/lib/model/once.js";
+import {memoize} from "../src/lib/engine/memoize.js";
 
 /**
  * Framework serves each module by itself and each package whole: some 150 requests a page. This joins the modules of a built site
@@ -49,7 +49,7 @@ export async function joinModules(out: string): Promise<string[]> {
  * entries share, and the answer would wait for twenty of them.
  */
 function keepModelWhole(entries: readonly string[], modules: readonly string[]): void {
-  const [part, whole] = ["lib/model/value", "lib/risk/overview"].map((name) => {
+  const [part, whole] = ["lib/engine/value", "lib/queries/overview"].map((name) => {
     const found = modules.find((file) => file.includes(join("_import", `${name}.`)));
     if (!found) throw new Error(`the site has no module ${name}`);
     return found;

@@ -5,7 +5,7 @@ import {limitClasses} from "../src/lib/catalog/vocabulary.js";
 
 /** Files whose interfaces the library gives back as they are. */
 const shared: Readonly<Record<string, readonly string[]>> = {
-  "src/lib/model/value.ts": ["Explanation"],
+  "src/lib/engine/value.ts": ["Explanation"],
   "src/lib/risk/summary.ts": ["Summary", "Chance"],
   "src/lib/risk/risk.ts": ["LimitRisk"]
 };

@@ -4,7 +4,7 @@ import {parseArguments} from "./lib/cli/arguments.js";
 import {exitCode} from "./lib/cli/exit-codes.js";
 import type {Files, Stream} from "./lib/cli/files.js";
 import {run} from "./lib/cli/run.js";
-import type {ConfigFile} from "./lib/config/config-file.js";
+import type {ConfigFile} from "./lib/operations/config/config-file.js";
 import {errorMessage, withoutControl} from "./lib/text/parse.js";
 import {fileFailure} from "./system/file-failure.js";
 import {parallelLines} from "./system/parallel-lines.js";

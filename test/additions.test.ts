@@ -25,9 +25,9 @@ type Model = typeof import("../src/lib/catalog/load.js") &
   typeof import("../src/lib/catalog/price-tables.js") &
   typeof import("../src/lib/scenario/link.js") &
   typeof import("../src/lib/plan/plan.js") &
-  typeof import("../src/lib/config/files.js") &
-  typeof import("../src/lib/config/versions.js") &
-  typeof import("../src/lib/config/check/check.js");
+  typeof import("../src/lib/operations/config/files.js") &
+  typeof import("../src/lib/operations/config/versions.js") &
+  typeof import("../src/lib/operations/config/check/check.js");
 
 /** The model with one of its source files changed. */
 async function modelWith(file: string, edit: (text: string) => string): Promise<Model> {

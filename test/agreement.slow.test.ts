@@ -8,7 +8,7 @@ import {growthText} from "../src/lib/export/growth.js";
 import {billCsv, planFile} from "../src/lib/export/plan.js";
 import {planText} from "../src/lib/export/terminal.js";
 import {failureOf} from "../src/lib/failure/failure.js";
-import {forecastGrowth} from "../src/lib/growth/growth.js";
+import {forecastGrowth} from "../src/lib/growth/forecast.js";
 import {layoutsOf} from "../src/lib/layout/layouts.js";
 import {costHeadline, headline} from "../src/lib/plan/headline.js";
 import {hardwareOf, plan} from "../src/lib/plan/plan.js";

@@ -5,7 +5,7 @@ import {expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {run} from "../src/lib/cli/run.js";
 import {parseComparison} from "../src/lib/compare/link.js";
-import type {CheckedText} from "../src/lib/config/check/check.js";
+import type {CheckedText} from "../src/lib/operations/config/check/check.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {parseSaved, parseScenarioFile} from "../src/lib/scenario/file.js";
 import {parseStoredLink} from "../src/lib/scenario/link.js";

@@ -4,7 +4,7 @@ import {join} from "node:path";
 import {fileURLToPath} from "node:url";
 import {expect, test} from "vitest";
 import {headroom} from "./headroom.js";
-import {concurrentJob, fioFile, fioJob} from "./lib/verify/fio-results.js";
+import {concurrentJob, fioFile, fioJob} from "./lib/operations/health-check/fio-results.js";
 import {folderOfTest} from "./temporary.js";
 
 test("headroom exits 2 with one line on standard error and nothing on standard output", () => {

@@ -1,12 +1,18 @@
 import {listData, readData} from "../src/data/read-data.js";
 import {loadConfigTables} from "../src/lib/catalog/load.js";
 import {factsOf, managerOf, type Provider} from "../src/lib/catalog/vocabulary.js";
-import type {ConfigContext, ConfigVersions} from "../src/lib/config/context.js";
-import {apfFile, etcdFiles, kubeadmFile, kubeadmPatches, schedulerFile} from "../src/lib/config/control-plane.js";
-import {kustomizeFiles, operatorProviders} from "../src/lib/config/controllers/install.js";
-import {shardFiles} from "../src/lib/config/controllers/kustomize.js";
-import {tunedManagers} from "../src/lib/config/controllers/settings.js";
-import {defaultVersion} from "../src/lib/config/versions.js";
+import type {ConfigContext, ConfigVersions} from "../src/lib/operations/config/context.js";
+import {
+  apfFile,
+  etcdFiles,
+  kubeadmFile,
+  kubeadmPatches,
+  schedulerFile
+} from "../src/lib/operations/config/control-plane.js";
+import {kustomizeFiles, operatorProviders} from "../src/lib/operations/config/controllers/install.js";
+import {shardFiles} from "../src/lib/operations/config/controllers/kustomize.js";
+import {tunedManagers} from "../src/lib/operations/config/controllers/settings.js";
+import {defaultVersion} from "../src/lib/operations/config/versions.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {capiVersions, type providers, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {catalog, reference} from "./library.js";

@@ -1,7 +1,7 @@
 import {existsSync, readdirSync, readFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {expect, test} from "vitest";
-import {compileFormula, evaluateFormula} from "../src/lib/model/arithmetic.js";
+import {compileFormula, evaluateFormula} from "../src/lib/engine/formula-compiler.js";
 import {explain} from "../src/lib/plan/explain.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {outputOf} from "./cli-files.js";

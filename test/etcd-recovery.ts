@@ -2,13 +2,7 @@ import {spawnSync} from "node:child_process";
 import {chmodSync, mkdirSync, readdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {expect, test} from "vitest";
-import {
-  freePort,
-  inWorkspace,
-  type ServerProcess,
-  startServer,
-  type Workspace
-} from "../scripts/laboratory/processes.js";
+import {freePort, inWorkspace, type ServerProcess, startServer, type Workspace} from "../lab/processes.js";
 import {everyFile, fleetContextFor} from "./fleet-context.js";
 
 /** The paths of real programs; `restores` is the one that restores snapshots. */

@@ -1,11 +1,11 @@
 import {expect, test} from "vitest";
-import {filesFor} from "../src/lib/config/files.js";
+import {productOf} from "../src/lib/engine/common-formulas.js";
+import {type Estimate, eachLevel, type Range} from "../src/lib/engine/estimates.js";
 import {failureOf} from "../src/lib/failure/failure.js";
-import {type Estimate, eachLevel, type Range} from "../src/lib/model/estimates.js";
-import {productOf} from "../src/lib/model/sums.js";
+import {filesFor} from "../src/lib/operations/config/files.js";
 import {plan} from "../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {decodedObjects, withDownsampled} from "../src/lib/sizing/demand.js";
+import {decodedObjects, withDownsampled} from "../src/lib/sizing/demand/demand.js";
 import {fleetContextFor} from "./fleet-context.js";
 import {catalog, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";

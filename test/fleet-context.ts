@@ -1,6 +1,6 @@
-import type {ConfigFile} from "../src/lib/config/config-file.js";
-import type {ConfigVersions, FleetContext} from "../src/lib/config/context.js";
-import {filesFor} from "../src/lib/config/files.js";
+import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
+import type {ConfigVersions, FleetContext} from "../src/lib/operations/config/context.js";
+import {filesFor} from "../src/lib/operations/config/files.js";
 import {providers, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {presets} from "../src/lib/scenario/scenario.js";
 import {allVersions, contextFor} from "./config-context.js";

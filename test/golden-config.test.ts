@@ -1,8 +1,8 @@
 import {expect, test} from "vitest";
 import {factsOf} from "../src/lib/catalog/vocabulary.js";
-import {checkFlags} from "../src/lib/config/check/check.js";
-import {nominalSeats} from "../src/lib/config/control-plane.js";
-import {defaultOf, flagOf, isDeprecated, isKnown} from "../src/lib/config/flags.js";
+import {checkFlags} from "../src/lib/operations/config/check/check.js";
+import {nominalSeats} from "../src/lib/operations/config/control-plane.js";
+import {defaultOf, flagOf, isDeprecated, isKnown} from "../src/lib/operations/config/flags.js";
 import {newest, tables} from "./config-context.js";
 import golden from "./golden/config.json" with {type: "json"};
 import {catalog} from "./library.js";

@@ -1,8 +1,8 @@
 import {expect, test} from "vitest";
 import {plan} from "../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {memoryForSeries, samplesGB, samplesTB} from "../src/lib/sizing/demand.js";
-import {etcdClassFor} from "../src/lib/sizing/node-sizes.js";
+import {memoryForSeries, samplesGB, samplesTB} from "../src/lib/sizing/demand/demand.js";
+import {etcdClassFor} from "../src/lib/sizing/nodes/node-sizes.js";
 import golden from "./golden/demand.json" with {type: "json"};
 import peers from "./golden/peers.json" with {type: "json"};
 import {catalog, reference} from "./library.js";

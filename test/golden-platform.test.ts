@@ -1,9 +1,9 @@
 import {csvParse} from "d3";
 import fc from "fast-check";
 import {expect, test} from "vitest";
+import type {Range} from "../src/lib/engine/estimates.js";
+import {numberOf} from "../src/lib/engine/value.js";
 import {billCsv} from "../src/lib/export/plan.js";
-import type {Range} from "../src/lib/model/estimates.js";
-import {numberOf} from "../src/lib/model/value.js";
 import {explain} from "../src/lib/plan/explain.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
 import {carriedByLine} from "../src/lib/plan/roll-up.js";

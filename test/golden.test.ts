@@ -1,11 +1,11 @@
 import {expect, test} from "vitest";
 import {auditTotals} from "../src/lib/catalog/stated-totals.js";
-import {evaluateAsNumbers} from "../src/lib/model/value.js";
+import {evaluateAsNumbers} from "../src/lib/engine/value.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {completeScenario} from "../src/lib/scenario/scenario.js";
-import {createSizingContext} from "../src/lib/sizing/context.js";
-import {guideRows, rungAt, tierOf} from "../src/lib/sizing/guide.js";
-import {election} from "../src/lib/sizing/targets.js";
+import {createSizingContext} from "../src/lib/sizing/base/context.js";
+import {guideRows, rungAt, tierOf} from "../src/lib/sizing/base/guide.js";
+import {election} from "../src/lib/sizing/demand/targets.js";
 import golden from "./golden/guides.json" with {type: "json"};
 import {catalog, reference} from "./library.js";
 

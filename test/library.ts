@@ -3,7 +3,7 @@ import {loadCatalog} from "../src/lib/catalog/load.js";
 import {type PriceBook, type PriceBookId, priceBooks} from "../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../src/lib/catalog/price-tables.js";
 import type {Catalog} from "../src/lib/catalog/tables.js";
-import {loadVerify} from "../src/lib/verify/tables.js";
+import {loadVerify} from "../src/lib/operations/health-check/tables.js";
 import {measuredTables, type Reference} from "./measurements/tables.js";
 
 /** The tables of data/, read once for all tests of a file. */

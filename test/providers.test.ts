@@ -1,12 +1,12 @@
 // Providers as their users meet them: by what they type, what their clusters tell, and what others reported.
 
 import {expect, test} from "vitest";
-import {filesFor} from "../src/lib/config/files.js";
+import {filesFor} from "../src/lib/operations/config/files.js";
+import {readCluster, scenarioOf} from "../src/lib/operations/health-check/cluster.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {rollout} from "../src/lib/rollout/rollout.js";
 import {fields, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {parseField} from "../src/lib/scenario/parse.js";
-import {readCluster, scenarioOf} from "../src/lib/verify/cluster.js";
 import {fleetContextFor} from "./fleet-context.js";
 import {catalog, pricedCatalog, verify} from "./library.js";
 import {lines, written} from "./own-cluster.js";

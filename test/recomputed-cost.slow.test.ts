@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {computeCost} from "../src/lib/cost/cost.js";
-import {evaluateAsNumbers} from "../src/lib/model/value.js";
+import {evaluateAsNumbers} from "../src/lib/engine/value.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {bookOfScenario} from "../src/lib/scenario/scenario.js";

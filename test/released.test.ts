@@ -4,8 +4,8 @@ import {cloudProviders} from "../src/lib/catalog/price-books.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {capiVersions, fieldKeys, fields, type Scenario, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {parseScenarioFile} from "../src/lib/scenario/file.js";
+import {mayBeOfFirstTwo} from "../src/lib/scenario/legacy-defaults.js";
 import {parseLink, parseStoredLink} from "../src/lib/scenario/link.js";
-import {mayBeOfFirstTwo} from "../src/lib/scenario/released.js";
 import {completeScenario} from "../src/lib/scenario/scenario.js";
 import {catalog} from "./library.js";
 

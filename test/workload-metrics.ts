@@ -2,9 +2,9 @@ import {execFileSync} from "node:child_process";
 import {cpSync, mkdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {parse, parseAllDocuments} from "yaml";
-import {freePort, startServer, type Workspace} from "../scripts/laboratory/processes.js";
-import {type FleetContext, variable} from "../src/lib/config/context.js";
-import {prometheusFiles, workloadMetricsFiles} from "../src/lib/config/monitoring/prometheus.js";
+import {freePort, startServer, type Workspace} from "../lab/processes.js";
+import {type FleetContext, variable} from "../src/lib/operations/config/context.js";
+import {prometheusFiles, workloadMetricsFiles} from "../src/lib/operations/config/monitoring/prometheus.js";
 
 const ofKey = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
 

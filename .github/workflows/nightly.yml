@@ -31,7 +31,7 @@ jobs:
           path: |
             ~/.cache/go-build
             ~/.cache/headroom
-          key: laboratory-${{hashFiles('scripts/laboratory/go-programs.ts', 'scripts/laboratory/in-memory-provider.go')}}
+          key: laboratory-${{hashFiles('lab/go-programs.ts', 'lab/in-memory-provider.go')}}
           restore-keys: laboratory-
       - run: npm ci
       - run: sudo env "PATH=$PATH" node_modules/.bin/tsx scripts/ensure-programs.ts # apt needs root

@@ -1,6 +1,6 @@
 import {html} from "htl";
 import type {PriceBook} from "../lib/catalog/price-books.js";
-import type {PriceEntry} from "../lib/cost/own-prices.js";
+import type {PriceEntry} from "../lib/cost/custom-price-book.js";
 import {parseSpread} from "../lib/risk/marks.js";
 import type {Amounts} from "../lib/scenario/field-kinds.js";
 import {fields, type ScenarioInput} from "../lib/scenario/fields.js";
@@ -87,7 +87,7 @@ export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook):
   const report = (...lines: (string | HTMLElement)[]) =>
     said.replaceChildren(...lines.map((line) => html`<p>${line}</p>`));
   const take = async () => {
-    const {formatPriceBook} = await import("../lib/cost/own-prices.js");
+    const {formatPriceBook} = await import("../lib/cost/custom-price-book.js");
     save(fileName("prices", {name: book.own || book.id, clusters: 0}, "csv"), formatPriceBook(book), "text/csv");
   };
   const forget = () => {
@@ -111,8 +111,8 @@ export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook):
     try {
       const name = chosen.name.replace(/\p{Cc}/gu, "").slice(0, fields.ownBook.most);
       const [{openPriceBook, priceDoubts}, {priceBookForm}, {fileTable}, {readQuote}, shipped] = await Promise.all([
-        import("../lib/cost/own-prices.js"),
-        import("../lib/cost/own-price-rows.js"),
+        import("../lib/cost/custom-price-book.js"),
+        import("../lib/cost/custom-price-rows.js"),
         import("../lib/text/table-file.js"),
         import("../lib/lists/quote.js"),
         priceBook(book.id)

@@ -12,10 +12,10 @@ import {
   sumLines
 } from "../lib/bom/groups.js";
 import {DISK_STEP_GIB} from "../lib/cost/disk-size.js";
-import {hasKnownHosts} from "../lib/cost/own-hosts.js";
+import {hasKnownHosts} from "../lib/cost/existing-hosts.js";
 import {bomCsv} from "../lib/export/bom.js";
 import {serversWords} from "../lib/plan/headline.js";
-import type {Forecast} from "../lib/risk/overview.js";
+import type {Forecast} from "../lib/queries/overview.js";
 import {GLOBAL} from "../lib/scenario/parse.js";
 import {type Currency, formatAmount} from "../lib/text/currency.js";
 import {formatNumber} from "../lib/text/format.js";

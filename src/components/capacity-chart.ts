@@ -2,9 +2,9 @@
 
 import * as Plot from "@observablehq/plot";
 import {max, min} from "d3-array";
+import {type Action, whenWords} from "../lib/growth/actions.js";
 import {dateText, shortMonthText} from "../lib/growth/dates.js";
-import {type Action, whenWords} from "../lib/growth/outlook.js";
-import type {Forecast} from "../lib/risk/overview.js";
+import type {Forecast} from "../lib/queries/overview.js";
 import {type Currency, convertAmounts} from "../lib/text/currency.js";
 import {formatCount, formatNumber} from "../lib/text/format.js";
 import {toSentenceCase} from "../lib/text/sentence-case.js";

@@ -1,8 +1,8 @@
 /** The worker that answers questions about a scenario. Its first message says where the tables are. */
 
 import type {Catalog} from "../lib/catalog/tables.js";
-import type {Question, RiskSetting} from "../lib/risk/questions.js";
-import type {RiskService} from "../lib/risk/service.js";
+import type {Question, RiskSetting} from "../lib/queries/protocol.js";
+import type {RiskService} from "../lib/queries/service.js";
 import type {WorkerReply} from "./worker-queue.js";
 
 type Request =
@@ -17,7 +17,7 @@ const reply = (message: WorkerReply) => postMessage(message);
 addEventListener("message", async ({data}: MessageEvent<Request>) => {
   if ("catalog" in data) {
     const tables = load<Catalog>(data.catalog);
-    service = import("../lib/risk/service.js").then(({riskService}) =>
+    service = import("../lib/queries/service.js").then(({riskService}) =>
       riskService({catalog: () => tables, book: (id) => load(data.books[id] ?? "")})
     );
     return;

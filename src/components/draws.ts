@@ -2,7 +2,7 @@
 
 import {FileAttachment, Generators} from "observablehq:stdlib";
 import type {SliderKind} from "../lib/plan/design-zones.js";
-import type {Answers, Question, RiskSetting, Subject} from "../lib/risk/questions.js";
+import type {Answers, Question, RiskSetting, Subject} from "../lib/queries/protocol.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {bookOfScenario} from "../lib/scenario/scenario.js";
 import type {SliderRange} from "../lib/scenario/slider-range.js";
@@ -16,7 +16,7 @@ const addresses = {
   books: Object.fromEntries(Object.entries(priceFiles).map(([id, {href}]) => [id, href]))
 };
 
-/** Starts a worker that answers the questions of src/lib/risk/questions.ts. */
+/** Starts a worker that answers the questions of src/lib/queries/protocol.ts. */
 export function createWorkerQueue(): WorkerQueue {
   return new WorkerQueue(() => {
     const worker = new Worker(import.meta.resolve("./draws-worker.js"), {type: "module"});

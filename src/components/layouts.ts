@@ -2,8 +2,8 @@
 
 import {max} from "d3-array";
 import {tcoLabel} from "../lib/cost/cost.js";
-import type {FailureSummary, LayoutColumn, LayoutsAhead} from "../lib/risk/layouts-ahead.js";
-import type {OverviewDetails} from "../lib/risk/overview.js";
+import type {FailureSummary, LayoutColumn, LayoutsAhead} from "../lib/queries/layout-forecast.js";
+import type {OverviewDetails} from "../lib/queries/overview.js";
 import {convertAmounts, formatMoney} from "../lib/text/currency.js";
 import {formatDuration, formatNumber, formatPercent, upperFirst} from "../lib/text/format.js";
 import {moneyDelta} from "./delta.js";

@@ -1,7 +1,7 @@
 import * as Plot from "@observablehq/plot";
 import {html} from "htl";
 import {limitSubjectName} from "../lib/catalog/vocabulary.js";
-import type {Limit} from "../lib/sizing/limits.js";
+import type {Limit} from "../lib/sizing/base/limits.js";
 import {formatList, formatPercent} from "../lib/text/format.js";
 import {chart, nameAxis, nameRows} from "./chart.js";
 

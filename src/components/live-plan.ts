@@ -8,7 +8,7 @@
 
 import {type AddedPurchase, type Bom, buildBom} from "../lib/bom/bom.js";
 import type {Catalog} from "../lib/catalog/tables.js";
-import {memoize} from "../lib/model/once.js";
+import {memoize} from "../lib/engine/memoize.js";
 import {type Plan, plan} from "../lib/plan/plan.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {type Currency, displayCurrency} from "../lib/text/currency.js";

@@ -1,7 +1,7 @@
 import {FileAttachment} from "observablehq:stdlib";
 import type {PriceBook, PriceBookId} from "../lib/catalog/price-books.js";
 import type {Catalog} from "../lib/catalog/tables.js";
-import {memoize} from "../lib/model/once.js";
+import {memoize} from "../lib/engine/memoize.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {bookOfScenario} from "../lib/scenario/scenario.js";
 import {savedBook} from "./storage.js";
@@ -26,6 +26,6 @@ export function withPrices(tables: Catalog, input: ScenarioInput): Promise<Catal
 const load = memoize(async (tables: Catalog, id: PriceBookId, name: string, text: string): Promise<Catalog> => {
   const book = await priceBook(id);
   if (!text) return {...tables, prices: book};
-  const {withOwnBook} = await import("../lib/cost/own-prices.js");
+  const {withOwnBook} = await import("../lib/cost/custom-price-book.js");
   return {...tables, prices: withOwnBook(text, book, name)};
 });

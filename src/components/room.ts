@@ -2,7 +2,7 @@
 
 import {html} from "htl";
 import {dateText} from "../lib/growth/dates.js";
-import {type RoomRow, roomCells} from "../lib/growth/room.js";
+import {type RoomRow, roomCells} from "../lib/growth/headroom/table.js";
 import type {Plan} from "../lib/plan/plan.js";
 import {explainableNumber, table} from "./table.js";
 

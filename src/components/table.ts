@@ -1,5 +1,5 @@
 import {html} from "htl";
-import type {Range} from "../lib/model/estimates.js";
+import type {Range} from "../lib/engine/estimates.js";
 import {type Columns, cellOf, columnsByHeading, isRange} from "../lib/text/columns.js";
 import {formatNumber} from "../lib/text/format.js";
 

@@ -8,7 +8,7 @@ import {tierIds} from "../lib/catalog/vocabulary.js";
 import {type Plan, plan} from "../lib/plan/plan.js";
 import {describeProblem} from "../lib/plan/summary.js";
 import {scaleTierPresets} from "../lib/scenario/scale-tiers.js";
-import {targetValue} from "../lib/sizing/targets.js";
+import {targetValue} from "../lib/sizing/demand/targets.js";
 
 const methods = ["demand", "guide"] as const;
 

@@ -2,8 +2,8 @@ import {z} from "zod";
 import {type Field, specialValueOf} from "../lib/scenario/field-kinds.js";
 import {type FieldKey, fieldKeys, fields, type ScenarioInput} from "../lib/scenario/fields.js";
 import {scenarioSchemaId} from "../lib/scenario/file.js";
+import {VERSION} from "../lib/scenario/legacy-defaults.js";
 import {checkField, classCounts, controlPlanes, expectation} from "../lib/scenario/parse.js";
-import {VERSION} from "../lib/scenario/released.js";
 import {problemText, scenarioProblem} from "../lib/scenario/scenario.js";
 import {MOST_NAME} from "../lib/text/parse.js";
 

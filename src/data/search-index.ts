@@ -5,7 +5,7 @@ import {sectionNow} from "../components/moved.js";
 import {sitePages} from "../components/site-pages.js";
 import type {Library} from "../lib/catalog/load.js";
 import {demandFigures} from "../lib/catalog/vocabulary.js";
-import {parts} from "../lib/config/parts.js";
+import {parts} from "../lib/operations/config/parts.js";
 import {type FieldKey, fieldKeys, fields} from "../lib/scenario/fields.js";
 import {formatExact, formatQuantity} from "../lib/text/format.js";
 import type {Findable, Vocabulary} from "../lib/text/search.js";

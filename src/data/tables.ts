@@ -2,7 +2,7 @@ import {type Library, loadCatalog, loadConfigTables} from "../lib/catalog/load.j
 import type {PriceBookId} from "../lib/catalog/price-books.js";
 import {loadPriceBook} from "../lib/catalog/price-tables.js";
 import type {Catalog} from "../lib/catalog/tables.js";
-import {loadVerify} from "../lib/verify/tables.js";
+import {loadVerify} from "../lib/operations/health-check/tables.js";
 import {listData, readData} from "./read-data.js";
 
 let read: Promise<Library> | undefined;

@@ -2,7 +2,7 @@
 
 import {copyFileSync, lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {dirname, join} from "node:path";
-import type {ConfigFile} from "../lib/config/config-file.js";
+import type {ConfigFile} from "../lib/operations/config/config-file.js";
 
 export const BACKUPS = ".headroom-backups";
 

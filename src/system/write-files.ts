@@ -1,6 +1,6 @@
 import {existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync} from "node:fs";
 import {dirname, isAbsolute, join, relative, resolve, sep} from "node:path";
-import type {ConfigFile} from "../lib/config/config-file.js";
+import type {ConfigFile} from "../lib/operations/config/config-file.js";
 import {BACKUPS, backUpFiles} from "./back-up-files.js";
 
 /**

@@ -1,6 +1,6 @@
 import {freemem} from "node:os";
 import type {TestProject} from "vitest/node";
-import {buildProgram, goProblem, type ProgramName, programs} from "../../scripts/laboratory/go-programs.js";
+import {buildProgram, goProblem, type ProgramName, programs} from "../../lab/go-programs.js";
 
 declare module "vitest" {
   interface ProvidedContext {

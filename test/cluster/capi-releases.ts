@@ -3,8 +3,8 @@
 import {cpSync, mkdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {parseAllDocuments, stringify} from "yaml";
-import {crdsServed, type Laboratory, manifestsFolder, readManifests} from "../../scripts/laboratory/cluster-api.js";
-import {go, goModule} from "../../scripts/laboratory/go-programs.js";
+import {crdsServed, type Laboratory, manifestsFolder, readManifests} from "../../lab/cluster-api.js";
+import {go, goModule} from "../../lab/go-programs.js";
 import {catalog} from "../library.js";
 import type {Node} from "./node.js";
 

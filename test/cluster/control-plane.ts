@@ -1,7 +1,7 @@
-import {startEtcd} from "../../scripts/laboratory/etcd.js";
-import {buildProgram} from "../../scripts/laboratory/go-programs.js";
-import {type ApiServer, startApiServer} from "../../scripts/laboratory/kubernetes.js";
-import type {Workspace} from "../../scripts/laboratory/processes.js";
+import {startEtcd} from "../../lab/etcd.js";
+import {buildProgram} from "../../lab/go-programs.js";
+import {type ApiServer, startApiServer} from "../../lab/kubernetes.js";
+import type {Workspace} from "../../lab/processes.js";
 
 const CONNECTIONS = 4;
 

@@ -1,5 +1,5 @@
 import {inject} from "vitest";
-import {buildProgram} from "../../scripts/laboratory/go-programs.js";
+import {buildProgram} from "../../lab/go-programs.js";
 import {recoveryTests} from "../etcd-recovery.js";
 
 recoveryTests("v3.6", Boolean(inject("leftOut")), async () => ({

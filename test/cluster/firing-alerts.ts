@@ -1,9 +1,9 @@
 import {execFileSync, spawnSync} from "node:child_process";
 import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
-import {buildProgram} from "../../scripts/laboratory/go-programs.js";
-import type {Workspace} from "../../scripts/laboratory/processes.js";
-import {variable} from "../../src/lib/config/context.js";
+import {buildProgram} from "../../lab/go-programs.js";
+import type {Workspace} from "../../lab/processes.js";
+import {variable} from "../../src/lib/operations/config/context.js";
 import type {ManagementCluster} from "./management-cluster.js";
 
 /** Whether the pod that the real kubeadm writes for a configuration serves its metrics to other machines, by its name. */

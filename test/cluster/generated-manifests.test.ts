@@ -1,8 +1,8 @@
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
-import type {ApiServer, Manifest} from "../../scripts/laboratory/kubernetes.js";
-import {openWorkspace} from "../../scripts/laboratory/processes.js";
+import type {ApiServer, Manifest} from "../../lab/kubernetes.js";
+import {openWorkspace} from "../../lab/processes.js";
 import type {Provider} from "../../src/lib/catalog/vocabulary.js";
-import type {ConfigVersions} from "../../src/lib/config/context.js";
+import type {ConfigVersions} from "../../src/lib/operations/config/context.js";
 import {providers} from "../../src/lib/scenario/fields.js";
 import {newestFitting} from "../../src/lib/scenario/scenario.js";
 import {everyFile, fleetContextFor} from "../fleet-context.js";

@@ -1,6 +1,6 @@
 import {parseAllDocuments} from "yaml";
-import type {Manifest} from "../../scripts/laboratory/kubernetes.js";
-import type {ConfigFile} from "../../src/lib/config/config-file.js";
+import type {Manifest} from "../../lab/kubernetes.js";
+import type {ConfigFile} from "../../src/lib/operations/config/config-file.js";
 import {hasDefinition} from "../crds/upstream-crds.js";
 
 /** What clusterctl and envsubst would fill in. */

@@ -1,6 +1,6 @@
-import {crdsServed} from "../../scripts/laboratory/cluster-api.js";
-import type {ApiClient, Manifest} from "../../scripts/laboratory/kubernetes.js";
-import {inParallel} from "../../scripts/laboratory/processes.js";
+import {crdsServed} from "../../lab/cluster-api.js";
+import type {ApiClient, Manifest} from "../../lab/kubernetes.js";
+import {inParallel} from "../../lab/processes.js";
 import {type Crd, crdsOfKind} from "../crds/upstream-crds.js";
 
 const AT_ONCE = 4;

@@ -4,9 +4,9 @@ import {join} from "node:path";
 import {promisify} from "node:util";
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
 import {parse} from "yaml";
-import {buildProgram} from "../../scripts/laboratory/go-programs.js";
-import {openWorkspace} from "../../scripts/laboratory/processes.js";
-import {variable} from "../../src/lib/config/context.js";
+import {buildProgram} from "../../lab/go-programs.js";
+import {openWorkspace} from "../../lab/processes.js";
+import {variable} from "../../src/lib/operations/config/context.js";
 import {writeFiles} from "../../src/system/write-files.js";
 import {everyFile, fleetContextFor} from "../fleet-context.js";
 

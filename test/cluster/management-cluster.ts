@@ -5,9 +5,9 @@ import {execFile} from "node:child_process";
 import {readFileSync} from "node:fs";
 import {join} from "node:path";
 import {promisify} from "node:util";
-import {startLaboratory} from "../../scripts/laboratory/cluster-api.js";
-import {buildProgram, go, goModule} from "../../scripts/laboratory/go-programs.js";
-import {startServer, type Workspace} from "../../scripts/laboratory/processes.js";
+import {startLaboratory} from "../../lab/cluster-api.js";
+import {buildProgram, go, goModule} from "../../lab/go-programs.js";
+import {startServer, type Workspace} from "../../lab/processes.js";
 
 export type ManagementCluster = Awaited<ReturnType<typeof startManagementCluster>>;
 

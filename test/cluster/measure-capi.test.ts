@@ -5,7 +5,7 @@ import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {createInterface} from "node:readline";
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
-import {capiFigureRow, capiObjectsRow, capiRunRow} from "../../scripts/laboratory/schemas.js";
+import {capiFigureRow, capiObjectsRow, capiRunRow} from "../../lab/schemas.js";
 import {readTable} from "../../src/lib/catalog/read-table.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-cluster-"));
@@ -29,7 +29,7 @@ const stopped = {servers: 0, code: null};
 beforeAll(async () => {
   if (inject("leftOut")) return;
   const flags = `--clusters ${clusters} --copies 6,12 --workers ${workers} --served-versions 1 --flags planned --replace 1`;
-  const args = ["--import=tsx", "scripts/laboratory/measure.ts", "capi", ...flags.split(" "), "--minutes=0.1"];
+  const args = ["--import=tsx", "lab/measure.ts", "capi", ...flags.split(" "), "--minutes=0.1"];
   const env = {...process.env, TMPDIR: folder};
   const child = spawn(process.execPath, [...args, `--out=${folder}`], {env, stdio: ["ignore", "pipe", "inherit"]});
   createInterface(child.stdout).on("line", (line) => {

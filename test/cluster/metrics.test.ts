@@ -4,9 +4,9 @@ import {join} from "node:path";
 import {sum} from "d3-array";
 import {expect, inject, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {buildProgram} from "../../scripts/laboratory/go-programs.js";
-import {freePort, inWorkspace, startServer, type Workspace} from "../../scripts/laboratory/processes.js";
-import {thanosTree} from "../../src/lib/config/monitoring/thanos.js";
+import {buildProgram} from "../../lab/go-programs.js";
+import {freePort, inWorkspace, startServer, type Workspace} from "../../lab/processes.js";
+import {thanosTree} from "../../src/lib/operations/config/monitoring/thanos.js";
 import {fleetContextFor} from "../fleet-context.js";
 import {authority, labelsFound, startMetrics} from "../workload-metrics.js";
 

@@ -5,11 +5,11 @@ import {mkdirSync, readFileSync, symlinkSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {promisify} from "node:util";
 import {parse} from "yaml";
-import type {Laboratory} from "../../scripts/laboratory/cluster-api.js";
-import {buildProgram, goModule} from "../../scripts/laboratory/go-programs.js";
-import {waitUntil} from "../../scripts/laboratory/processes.js";
+import type {Laboratory} from "../../lab/cluster-api.js";
+import {buildProgram, goModule} from "../../lab/go-programs.js";
+import {waitUntil} from "../../lab/processes.js";
 import {minorOf} from "../../src/lib/catalog/versions.js";
-import {isKnown} from "../../src/lib/config/flags.js";
+import {isKnown} from "../../src/lib/operations/config/flags.js";
 import {tables} from "../config-context.js";
 import {released} from "./capi-releases.js";
 

@@ -4,7 +4,7 @@ import {execFileSync} from "node:child_process";
 import {cpSync, mkdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {parse, stringify} from "yaml";
-import {buildProgram} from "../../scripts/laboratory/go-programs.js";
+import {buildProgram} from "../../lab/go-programs.js";
 import {goModule} from "../crds/go-module.js";
 import {crdModules, crdsOfKind} from "../crds/upstream-crds.js";
 import {catalog} from "../library.js";

@@ -1,6 +1,6 @@
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
-import {type ApiClient, type Manifest, startKubernetes} from "../../scripts/laboratory/kubernetes.js";
-import {openWorkspace, waitUntil} from "../../scripts/laboratory/processes.js";
+import {type ApiClient, type Manifest, startKubernetes} from "../../lab/kubernetes.js";
+import {openWorkspace, waitUntil} from "../../lab/processes.js";
 import {sweepJob} from "../../src/lib/cli/sweep.js";
 import {tables} from "../config-context.js";
 

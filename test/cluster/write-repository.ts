@@ -2,10 +2,10 @@ import {execFile} from "node:child_process";
 import {writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {promisify} from "node:util";
-import {manifestsFolder} from "../../scripts/laboratory/cluster-api.js";
-import {buildProgram} from "../../scripts/laboratory/go-programs.js";
-import {type ManagerName, managerNames} from "../../scripts/laboratory/kubernetes.js";
-import type {ConfigFile} from "../../src/lib/config/config-file.js";
+import {manifestsFolder} from "../../lab/cluster-api.js";
+import {buildProgram} from "../../lab/go-programs.js";
+import {type ManagerName, managerNames} from "../../lab/kubernetes.js";
+import type {ConfigFile} from "../../src/lib/operations/config/config-file.js";
 import {writeFiles} from "../../src/system/write-files.js";
 
 const run = promisify(execFile);

@@ -1,5 +1,5 @@
+import type {Formula} from "../../src/lib/engine/formula.js";
 import {type Explanation, ruleOf} from "../../src/lib/model/explanation.js";
-import type {Formula} from "../../src/lib/model/formula.js";
 import {openTerm, type ParsedFormula, readFormula} from "./grammar.js";
 import {hull, type Interval, point} from "./interval.js";
 

@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import type {ConfigValue} from "../../src/lib/config/config-file.js";
+import type {ConfigValue} from "../../src/lib/operations/config/config-file.js";
 import {everyCase} from "../fleet-context.js";
 import {readFormula, sixDigits} from "./grammar.js";
 import type {Interval} from "./interval.js";

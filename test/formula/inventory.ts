@@ -1,6 +1,6 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {fileURLToPath} from "node:url";
-import type {Formula} from "../../src/lib/model/formula.js";
+import type {Formula} from "../../src/lib/engine/formula.js";
 
 /** A rule that gives its number by code of its own, as the sources declare it. */
 export interface Declared {

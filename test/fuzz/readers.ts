@@ -1,21 +1,21 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {parseComparison} from "../../src/lib/compare/link.js";
-import {checkText} from "../../src/lib/config/check/check.js";
-import {formatPriceBook, parsePriceBook} from "../../src/lib/cost/own-prices.js";
+import {formatPriceBook, parsePriceBook} from "../../src/lib/cost/custom-price-book.js";
 import {readClusters} from "../../src/lib/lists/clusters.js";
 import {readHosts} from "../../src/lib/lists/hosts.js";
 import {readQuote} from "../../src/lib/lists/quote.js";
+import {checkText} from "../../src/lib/operations/config/check/check.js";
+import {readFio} from "../../src/lib/operations/health-check/fio.js";
+import {countObjects, readObjectLists} from "../../src/lib/operations/health-check/objects.js";
+import {readPrometheus} from "../../src/lib/operations/health-check/prometheus.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import {parseGrowthFile, parseScenarioFile} from "../../src/lib/scenario/file.js";
 import {parseLink} from "../../src/lib/scenario/link.js";
 import {readMilestones} from "../../src/lib/scenario/milestones-table.js";
-import {readFio} from "../../src/lib/verify/fio.js";
-import {countObjects, readObjectLists} from "../../src/lib/verify/objects.js";
-import {readPrometheus} from "../../src/lib/verify/prometheus.js";
 import {parseWorkload} from "../../src/lib/workload/fields.js";
 import {newest, tables} from "../config-context.js";
-import {healthy} from "../lib/verify/answers.js";
-import {concurrentJob, fioFile, fioJob} from "../lib/verify/fio-results.js";
+import {healthy} from "../lib/operations/health-check/answers.js";
+import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
 import {catalog, operations, priceBook, verify} from "../library.js";
 
 /** Something that reads what others write, and texts that it reads well. */

@@ -1,9 +1,9 @@
 import {expect, test} from "vitest";
 import {modelTables, referenceTables} from "../../src/lib/catalog/tables.js";
+import {errorText, tallySentence} from "../../src/lib/compare/evidence.js";
 import {explain} from "../../src/lib/plan/explain.js";
 import {plan} from "../../src/lib/plan/plan.js";
-import {measuredRanges} from "../../src/lib/sizing/demand.js";
-import {errorText, tallySentence} from "../../src/lib/verify/evidence.js";
+import {measuredRanges} from "../../src/lib/sizing/demand/demand.js";
 import {catalog, reference} from "../library.js";
 import {compare} from "./compare.js";
 import {isListed} from "./measured.js";

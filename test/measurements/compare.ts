@@ -1,6 +1,6 @@
 import type {Catalog} from "../../src/lib/catalog/tables.js";
-import {renderMessage} from "../../src/lib/text/fill.js";
-import type {Evidence} from "../../src/lib/verify/evidence.js";
+import type {Evidence} from "../../src/lib/compare/evidence.js";
+import {renderMessage} from "../../src/lib/text/message-template.js";
 import {ownCapi} from "./cluster-api.js";
 import {known, type Measured} from "./measured.js";
 import {acm, etcdBenchmark, fieldReports, metal3, ownEtcd, ownPrometheus, prometheusHosts} from "./systems.js";

@@ -1,11 +1,11 @@
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {Manager} from "../../src/lib/catalog/vocabulary.js";
-import {certain, type Estimate, eachLevel} from "../../src/lib/model/estimates.js";
-import type {Formula} from "../../src/lib/model/formula.js";
+import {certain, type Estimate, eachLevel} from "../../src/lib/engine/estimates.js";
+import type {Formula} from "../../src/lib/engine/formula.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
-import {constantRowOf} from "../../src/lib/sizing/context.js";
-import type {Demand} from "../../src/lib/sizing/demand.js";
-import type {MessageParams} from "../../src/lib/text/fill.js";
+import {constantRowOf} from "../../src/lib/sizing/base/context.js";
+import type {Demand} from "../../src/lib/sizing/demand/demand.js";
+import type {MessageParams} from "../../src/lib/text/message-template.js";
 import type {Reference} from "./tables.js";
 
 /** A figure of a system, and what the model says of it. */

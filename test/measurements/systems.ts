@@ -1,13 +1,13 @@
 import {extent, sum} from "d3-array";
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {Manager, OperatorId} from "../../src/lib/catalog/vocabulary.js";
-import {certain, type Estimate} from "../../src/lib/model/estimates.js";
-import {productOf} from "../../src/lib/model/sums.js";
+import {productOf} from "../../src/lib/engine/common-formulas.js";
+import {certain, type Estimate} from "../../src/lib/engine/estimates.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
 import {parseLink} from "../../src/lib/scenario/link.js";
-import {limitRowOf} from "../../src/lib/sizing/context.js";
-import {type Demand, etcdMemory, memoryForSeries, samplesGB} from "../../src/lib/sizing/demand.js";
+import {limitRowOf} from "../../src/lib/sizing/base/context.js";
+import {type Demand, etcdMemory, memoryForSeries, samplesGB} from "../../src/lib/sizing/demand/demand.js";
 import {formatCount, formatNumber} from "../../src/lib/text/format.js";
 import {constant, controllerOf, demandIn, known, type Measured, predict} from "./measured.js";
 import type {FieldReport, Reference} from "./tables.js";

@@ -1,11 +1,5 @@
 import {z} from "zod";
-import {
-  capiFigureRow,
-  capiObjectsRow,
-  capiRunRow,
-  etcdLoadRow,
-  prometheusLoadRow
-} from "../../scripts/laboratory/schemas.js";
+import {capiFigureRow, capiObjectsRow, capiRunRow, etcdLoadRow, prometheusLoadRow} from "../../lab/schemas.js";
 import {readData} from "../../src/data/read-data.js";
 import {
   note,

@@ -3,7 +3,7 @@ import type {Browser, BrowserContextOptions, Locator, Page, Request} from "playw
 import {inject, onTestFinished} from "vitest";
 import {launchBrowser} from "../../scripts/browser.js";
 import {sitePages} from "../../src/components/site-pages.js";
-import {VERSION} from "../../src/lib/scenario/released.js";
+import {VERSION} from "../../src/lib/scenario/legacy-defaults.js";
 import {formatNumber, formatShort} from "../../src/lib/text/format.js";
 import {open, settled} from "./settled.js";
 import {frame} from "./still.js";

@@ -16,7 +16,7 @@ import {basename, join, resolve} from "node:path";
 import sirv from "sirv";
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
 import {plan} from "../../src/lib/plan/plan.js";
-import {fioFile, fioJob} from "../lib/verify/fio-results.js";
+import {fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
 import {catalog} from "../library.js";
 import {textOf, vectors, withoutVersion} from "../vectors.js";
 import {headlineOf, visit} from "./browser.js";

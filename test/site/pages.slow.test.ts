@@ -5,7 +5,7 @@ import {sum} from "d3";
 import {expect, inject, test} from "vitest";
 import {movedPages} from "../../src/components/moved.js";
 import {sitePages} from "../../src/components/site-pages.js";
-import {VERSION} from "../../src/lib/scenario/released.js";
+import {VERSION} from "../../src/lib/scenario/legacy-defaults.js";
 import {headlineOf, isAbout, narrow, resize, type Visit, visit, wide} from "./browser.js";
 import {keepFewOfAKind} from "./few-of-a-kind.js";
 import {clipped} from "./out-of-sight.js";

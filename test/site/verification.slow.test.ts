@@ -4,7 +4,7 @@ import type {Page} from "playwright-core";
 import {expect, test} from "vitest";
 import {formatLink} from "../../src/lib/scenario/link.js";
 import {openingScenario} from "../../src/lib/scenario/scale-tiers.js";
-import {concurrentJob, fioFile, fioJob} from "../lib/verify/fio-results.js";
+import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
 import {catalog} from "../library.js";
 import {lines, lookOn, written} from "../own-cluster.js";
 import {folderOfTest} from "../temporary.js";

@@ -59,7 +59,7 @@ type OrderArguments = Parameters<typeof import("../../lib/export/order.js").orde
 
 /** Returns the arguments of the functions that write an order list. */
 export async function prepareOrder(plan: Plan, catalog: Catalog, budget?: number): Promise<OrderArguments> {
-  const {forecastGrowth: growthOf} = await import("../../lib/growth/growth.js");
+  const {forecastGrowth: growthOf} = await import("../../lib/growth/forecast.js");
   const texts = await loadOrderTexts();
   return [plan, catalog, texts, Object.assign(growthOf(plan.scenario, catalog, today()), {budget})];
 }

@@ -1,8 +1,8 @@
 /** The BOM page's table, with the controls that choose what it shows. */
 
 import {explainWithBom} from "../../lib/bom/explain.js";
+import {checkExistingHostFit, ownHostsWords} from "../../lib/cost/existing-hosts.js";
 import {guessedPrices} from "../../lib/cost/notices.js";
-import {checkExistingHostFit, ownHostsWords} from "../../lib/cost/own-hosts.js";
 import {convertAmounts} from "../../lib/text/currency.js";
 import {bomFootnote, bomTable, groupingNames} from "../bom-table.js";
 import {el, segmentedControl} from "../dom.js";

@@ -2,9 +2,9 @@
 
 import type {Grouping} from "../../lib/bom/groups.js";
 import {withServer} from "../../lib/cost/servers.js";
-import {memoize} from "../../lib/model/once.js";
+import {memoize} from "../../lib/engine/memoize.js";
 import {plan} from "../../lib/plan/plan.js";
-import type {Forecast} from "../../lib/risk/overview.js";
+import type {Forecast} from "../../lib/queries/overview.js";
 import type {BomView} from "../bom-table.js";
 import type {Background, LivePlan} from "../live-plan.js";
 import {observeScenario} from "../scenario.js";

@@ -6,7 +6,7 @@ import type {Catalog} from "../../lib/catalog/tables.js";
 import {metricLabels, roleName, type TierId} from "../../lib/catalog/vocabulary.js";
 import {infeasibleText} from "../../lib/plan/headline.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import {type Target, targetPath, targetValue} from "../../lib/sizing/targets.js";
+import {type Target, targetPath, targetValue} from "../../lib/sizing/demand/targets.js";
 import {formatNumber} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";

@@ -4,7 +4,7 @@ import {commitmentWords, priceBookNames} from "../../lib/catalog/price-books.js"
 import {tcoLabel} from "../../lib/cost/cost.js";
 import {roundAnnualCosts} from "../../lib/growth/annual-cost.js";
 import {dateText} from "../../lib/growth/dates.js";
-import {formatMessage} from "../../lib/model/say.js";
+import {formatMessage} from "../../lib/model/messages.js";
 import {formatAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {el} from "../dom.js";

@@ -1,7 +1,7 @@
 /** The forms for costs that no price book has. Amounts are entered in USD. */
 
 import {sort} from "d3-array";
-import {formatMessage} from "../../lib/model/say.js";
+import {formatMessage} from "../../lib/model/messages.js";
 import {licenceUnits, oneTimeItems, ownCostItems} from "../../lib/scenario/price-fields.js";
 import {convertAmounts} from "../../lib/text/currency.js";
 import {amountBox} from "../amounts.js";

@@ -9,7 +9,7 @@ import {
   priceEntries,
   priceFilters,
   priceUse
-} from "../../lib/cost/own-prices.js";
+} from "../../lib/cost/custom-price-book.js";
 import {formatCount, formatExact, formatNumber, toThreeDigits} from "../../lib/text/format.js";
 import {amountBox, ownPriceBook, priceName} from "../amounts.js";
 import {el} from "../dom.js";

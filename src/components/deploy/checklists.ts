@@ -1,6 +1,6 @@
 /** Shows the rollout plan and the checklists. The browser remembers the completed steps of each scenario by its name. */
 
-import {type StepGroup, ticksKey, ticksOf, ticksText} from "../../lib/operations/operations.js";
+import {type StepGroup, ticksKey, ticksOf, ticksText} from "../../lib/operations/checklists/checklists.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {upperFirst} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";

@@ -1,13 +1,13 @@
 /** The inputs that select which configuration files are generated. */
 
 import type {ConfigTables} from "../../lib/catalog/tables.js";
-import {parts} from "../../lib/config/parts.js";
+import {parts} from "../../lib/operations/config/parts.js";
 import {
   type ChosenComponent,
   type ChosenVersions,
   defaultVersion,
   versionsToChoose
-} from "../../lib/config/versions.js";
+} from "../../lib/operations/config/versions.js";
 import {allManaged, type Plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
 import {syncWithUrl} from "../kept.js";

@@ -1,12 +1,12 @@
 /** Shows the generated configuration files, their notices and the settings that they change. */
 
 import {sort} from "d3-array";
-import type {ConfigFile, ConfigValue} from "../../lib/config/config-file.js";
-import type {FleetContext} from "../../lib/config/context.js";
-import {filesFor} from "../../lib/config/files.js";
-import {configNotices, distinctValues, valuesSentence} from "../../lib/config/notices.js";
-import {versionsFor} from "../../lib/config/versions.js";
-import {zipFiles} from "../../lib/export/zip.js";
+import type {ConfigFile, ConfigValue} from "../../lib/operations/config/config-file.js";
+import type {FleetContext} from "../../lib/operations/config/context.js";
+import {filesFor} from "../../lib/operations/config/files.js";
+import {configNotices, distinctValues, valuesSentence} from "../../lib/operations/config/notices.js";
+import {versionsFor} from "../../lib/operations/config/versions.js";
+import {zipFiles} from "../../lib/operations/config/zip.js";
 import {withReferenceCluster} from "../../lib/plan/plan.js";
 import {button, deferred, el} from "../dom.js";
 import {copyable, fileName, save} from "../files.js";

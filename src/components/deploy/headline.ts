@@ -1,7 +1,7 @@
 /** The heading and lead of the Deploy page. */
 
 import type {Catalog, Operations} from "../../lib/catalog/tables.js";
-import {rowById} from "../../lib/model/rows.js";
+import {rowById} from "../../lib/model/catalog-lookup.js";
 import {infeasibleText} from "../../lib/plan/headline.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {formatCount, tierName} from "../../lib/text/format.js";

@@ -1,7 +1,7 @@
 /** Checks the flags in a manifest that the user pastes. */
 
-import {checkedLines, checkText, type FlagFinding} from "../../lib/config/check/check.js";
-import type {ConfigContext} from "../../lib/config/context.js";
+import {checkedLines, checkText, type FlagFinding} from "../../lib/operations/config/check/check.js";
+import type {ConfigContext} from "../../lib/operations/config/context.js";
 import {el} from "../dom.js";
 import {table} from "../table.js";
 

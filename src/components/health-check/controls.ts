@@ -1,8 +1,8 @@
 /** The buttons of the Health check page: the sample and the collection scripts. */
 
 import type {LoadedFiles} from "../../lib/operations/detected-scenario.js";
-import {promqlScript} from "../../lib/verify/prometheus.js";
-import type {VerifyTables} from "../../lib/verify/tables.js";
+import {promqlScript} from "../../lib/operations/health-check/prometheus.js";
+import type {VerifyTables} from "../../lib/operations/health-check/tables.js";
 import {button, el} from "../dom.js";
 import {save} from "../files.js";
 import type {LivePlan} from "../live-plan.js";

@@ -2,13 +2,13 @@
 
 import type {Catalog, ConfigTables} from "../../lib/catalog/tables.js";
 import {detectScenario, type LoadedFiles} from "../../lib/operations/detected-scenario.js";
+import {describeAssumptions} from "../../lib/operations/health-check/assumptions.js";
+import {readMeasurements, resultsOf} from "../../lib/operations/health-check/measurements.js";
+import {createSampleSnapshots} from "../../lib/operations/health-check/sample.js";
+import type {VerifyTables} from "../../lib/operations/health-check/tables.js";
+import {type Results, verdict} from "../../lib/operations/health-check/verdict.js";
 import type {Review} from "../../lib/operations/review.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {describeAssumptions} from "../../lib/verify/assumptions.js";
-import {readMeasurements, resultsOf} from "../../lib/verify/measurements.js";
-import {createSampleSnapshots} from "../../lib/verify/sample.js";
-import type {VerifyTables} from "../../lib/verify/tables.js";
-import {type Results, verdict} from "../../lib/verify/verdict.js";
 import {show} from "../explain.js";
 import {type LivePlan, planLive} from "../live-plan.js";
 import {today} from "../today.js";

@@ -1,9 +1,9 @@
 /** Compares what was measured with the model's load and the plan's targets. */
 
-import {tightFrom} from "../../lib/sizing/limits.js";
+import type {ComparedFigure, ComparedKind} from "../../lib/operations/health-check/compare.js";
+import type {CheckedValue} from "../../lib/operations/health-check/limits.js";
+import {tightFrom} from "../../lib/sizing/base/limits.js";
 import {formatQuantity, formatShort} from "../../lib/text/format.js";
-import type {ComparedFigure, ComparedKind} from "../../lib/verify/compare.js";
-import type {CheckedValue} from "../../lib/verify/limits.js";
 import type {Child} from "../dom.js";
 import {explainableNumber, table} from "../table.js";
 import type {HealthCheck} from "./health-check.js";

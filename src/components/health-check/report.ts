@@ -1,6 +1,6 @@
 /** The body of a health check: what to do, what runs out, what changed and what was measured. */
 
-import type {RoomRow} from "../../lib/growth/room.js";
+import type {RoomRow} from "../../lib/growth/headroom/table.js";
 import type {Review} from "../../lib/operations/review.js";
 import {convertAmounts} from "../../lib/text/currency.js";
 import {sentences} from "../../lib/text/format.js";

@@ -1,18 +1,18 @@
 /** The folded tables of the Layouts page: cost differences, upgrade order, cross-region latency and the figures of every layout. */
 
 import {groups} from "d3-array";
+import {memoize} from "../../lib/engine/memoize.js";
 import type {FailureScope} from "../../lib/failure/losses.js";
 import {mostDown, worstLoss} from "../../lib/failure/messages.js";
 import {costDifferences, layoutWords, roundCostColumn} from "../../lib/layout/compare.js";
 import {type LayoutOption, layoutsOf} from "../../lib/layout/layouts.js";
-import {memoize} from "../../lib/model/once.js";
 import {hardwareOf} from "../../lib/plan/plan.js";
-import type {LayoutsAhead} from "../../lib/risk/layouts-ahead.js";
+import type {LayoutsAhead} from "../../lib/queries/layout-forecast.js";
 import {upgradeOrder} from "../../lib/rollout/upgrade-order.js";
-import {limitUsed} from "../../lib/sizing/limits.js";
+import {limitUsed} from "../../lib/sizing/base/limits.js";
 import {formatAmount, formatMoney} from "../../lib/text/currency.js";
-import {listed} from "../../lib/text/fill.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
+import {listed} from "../../lib/text/message-template.js";
 import {deferred, el} from "../dom.js";
 import type {Background, LivePlan} from "../live-plan.js";
 import {isCurrent} from "../scenario.js";

@@ -1,10 +1,10 @@
 /** The sentences below the heading of the Layouts page. */
 
+import {evaluateAsNumbers} from "../../lib/engine/value.js";
 import {lossesOf} from "../../lib/failure/losses.js";
 import {presentSentence} from "../../lib/layout/compare.js";
-import {evaluateAsNumbers} from "../../lib/model/value.js";
 import {isInfeasible} from "../../lib/plan/headline.js";
-import type {LayoutsAhead} from "../../lib/risk/layouts-ahead.js";
+import type {LayoutsAhead} from "../../lib/queries/layout-forecast.js";
 import {deferred, el} from "../dom.js";
 import type {Background, LivePlan} from "../live-plan.js";
 

@@ -3,11 +3,11 @@
 import {failureOf} from "../../lib/failure/failure.js";
 import {worstFailure} from "../../lib/failure/messages.js";
 import {type Advice, adviceFor, affectsPlan} from "../../lib/layout/advice.js";
-import {formatMessage} from "../../lib/model/say.js";
+import {formatMessage} from "../../lib/model/messages.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {type Currency, convertAmounts} from "../../lib/text/currency.js";
-import {listed} from "../../lib/text/fill.js";
 import {formatDuration} from "../../lib/text/format.js";
+import {listed} from "../../lib/text/message-template.js";
 import {unbroken} from "../../lib/text/unbroken.js";
 import {button, deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";

@@ -1,6 +1,6 @@
 /** Answers how many workload clusters the nodes of an existing management cluster support. */
 
-import {nodesVerdict} from "../../lib/operations/own-nodes.js";
+import {nodesVerdict} from "../../lib/growth/existing-node-check.js";
 import {plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";

@@ -1,10 +1,10 @@
 /** Gives the Limits page its forecast: a summary from a worker, and the whole forecast for explanations and files. */
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {explainGrowth, forecastGrowth, type GrowthForecast} from "../../lib/growth/growth.js";
+import {memoize} from "../../lib/engine/memoize.js";
+import {explainGrowth, forecastGrowth, type GrowthForecast} from "../../lib/growth/forecast.js";
 import type {LimitsForecast} from "../../lib/growth/limits-forecast.js";
 import type {Explanation} from "../../lib/model/explanation.js";
-import {memoize} from "../../lib/model/once.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {ask, createWorkerQueue} from "../draws.js";

@@ -3,7 +3,7 @@
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {quotaLines} from "../../lib/plan/open-quotas.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import {type Limit, limitUsed, limitVerdict} from "../../lib/sizing/limits.js";
+import {type Limit, limitUsed, limitVerdict} from "../../lib/sizing/base/limits.js";
 import {formatCount, formatPercent, formatShort, lowerFirst} from "../../lib/text/format.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {el} from "../dom.js";

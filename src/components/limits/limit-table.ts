@@ -3,7 +3,7 @@
 import {limitClassWords} from "../../lib/catalog/vocabulary.js";
 import {shortMonthText} from "../../lib/growth/dates.js";
 import type {LimitForecast, LimitsForecast} from "../../lib/growth/limits-forecast.js";
-import type {Limit} from "../../lib/sizing/limits.js";
+import type {Limit} from "../../lib/sizing/base/limits.js";
 import {formatCount, formatPercent, formatShort, upperFirst} from "../../lib/text/format.js";
 import {type Child, deferred, el} from "../dom.js";
 import {limitTitle} from "../limits.js";

@@ -2,7 +2,7 @@
 
 import {sort} from "d3-array";
 import {quotaColumns} from "../../lib/export/limits.js";
-import {providerChecks} from "../../lib/operations/provider-checks.js";
+import {providerChecks} from "../../lib/operations/checklists/provider-checks.js";
 import {type QuotaLine, quotaLines} from "../../lib/plan/open-quotas.js";
 import {renderCsv} from "../../lib/text/columns.js";
 import {amountBox} from "../amounts.js";

@@ -2,7 +2,7 @@
 
 import {buildArchitecture} from "../../lib/bom/architecture.js";
 import {architectureSvg} from "../../lib/export/architecture-svg.js";
-import {whenWords} from "../../lib/growth/outlook.js";
+import {whenWords} from "../../lib/growth/actions.js";
 import {serversWords} from "../../lib/plan/headline.js";
 import {convertAmounts} from "../../lib/text/currency.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";

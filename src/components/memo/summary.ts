@@ -5,7 +5,7 @@ import {MOST_REASON} from "../../lib/compare/comparison.js";
 import {recommendation} from "../../lib/compare/memo.js";
 import {tcoLabel} from "../../lib/cost/cost.js";
 import {dateText} from "../../lib/growth/dates.js";
-import {formatMessage} from "../../lib/model/say.js";
+import {formatMessage} from "../../lib/model/messages.js";
 import {convertAmounts, formatAmount, formatMoney} from "../../lib/text/currency.js";
 import {dayText} from "../../lib/text/dates.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";

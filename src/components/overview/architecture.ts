@@ -12,7 +12,7 @@ import {
 import {type Bom, type BomLine, type TierId, tierName} from "../../lib/bom/bom.js";
 import {describeSizes, sumLines} from "../../lib/bom/groups.js";
 import {describeSwitch, type OptionalTierId, optionalTierIds} from "../../lib/bom/switches.js";
-import type {OverviewDetails} from "../../lib/risk/overview.js";
+import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {GLOBAL} from "../../lib/scenario/parse.js";
 import {convertAmounts, formatAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";

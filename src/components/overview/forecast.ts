@@ -1,8 +1,8 @@
 /** The Overview's forecast section: the capacity chart with the action plan below it. */
 
-import {hasKnownHosts} from "../../lib/cost/own-hosts.js";
-import type {Forecast} from "../../lib/risk/overview.js";
-import {ownNodesOf} from "../../lib/sizing/own-nodes.js";
+import {hasKnownHosts} from "../../lib/cost/existing-hosts.js";
+import type {Forecast} from "../../lib/queries/overview.js";
+import {ownNodesOf} from "../../lib/sizing/nodes/existing-nodes.js";
 import {actionList, capacityChart} from "../capacity-chart.js";
 import {deferred, el} from "../dom.js";
 import type {Background} from "../live-plan.js";

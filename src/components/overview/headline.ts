@@ -1,7 +1,7 @@
 /** The sentence below the Overview's heading: what sets the design, and how the other sizing method compares. */
 
 import {describeConstraint, describeOtherSizing, describeProblem} from "../../lib/plan/summary.js";
-import {platformIdOf} from "../../lib/sizing/platform.js";
+import {platformIdOf} from "../../lib/sizing/demand/platform.js";
 import {button, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {change} from "../scenario.js";

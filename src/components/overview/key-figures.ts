@@ -5,7 +5,7 @@ import {tcoLabel} from "../../lib/cost/cost.js";
 import {monthsUntil, shortMonthText} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import type {Forecast} from "../../lib/risk/overview.js";
+import type {Forecast} from "../../lib/queries/overview.js";
 import {formatAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {type BomView, bomsOf, mayAddPurchase} from "../bom-table.js";

@@ -1,7 +1,7 @@
 /** The Overview's list of risks and assumptions. Each entry leads with its first sentence. */
 
 import {saidByActions} from "../../lib/plan/notices.js";
-import type {OverviewDetails} from "../../lib/risk/overview.js";
+import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {convertAmounts} from "../../lib/text/currency.js";
 import {sentences} from "../../lib/text/format.js";
 import {button, type Child, deferred, el} from "../dom.js";

@@ -1,8 +1,8 @@
 /** The Overview's table of the resources that reach their capacity first. */
 
 import {shortMonthText} from "../../lib/growth/dates.js";
-import {roomCells} from "../../lib/growth/room.js";
-import type {OverviewDetails} from "../../lib/risk/overview.js";
+import {roomCells} from "../../lib/growth/headroom/table.js";
+import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {formatPercent} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {Background} from "../live-plan.js";

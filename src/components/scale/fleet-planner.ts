@@ -1,8 +1,8 @@
 /** Plans many fleet sizes in two workers, and remembers the results for as long as the other settings stay the same. */
 
 import type {Catalog} from "../../lib/catalog/tables.js";
+import {memoize} from "../../lib/engine/memoize.js";
 import {growthPath, type PlannedMonth} from "../../lib/growth/growth-path.js";
-import {memoize} from "../../lib/model/once.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {type FleetPoint, type FleetSummary, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";

@@ -6,7 +6,7 @@ import type {Changes, Option} from "../../lib/scenario/forms/form.js";
 import {type GrowthModel, growthModelNames, growthModelOf} from "../../lib/scenario/forms/growth-model.js";
 import {optionText} from "../../lib/scenario/link.js";
 import {runsOn, runsOnChoices} from "../../lib/scenario/runs-on.js";
-import {platformIdOf} from "../../lib/sizing/platform.js";
+import {platformIdOf} from "../../lib/sizing/demand/platform.js";
 import {upperFirst} from "../../lib/text/format.js";
 import type {SelectOptions} from "../inputs.js";
 

@@ -3,8 +3,8 @@
 import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
 import type {Catalog, Reference} from "../../lib/catalog/tables.js";
+import {type Evidence, errorText, tallySentence} from "../../lib/compare/evidence.js";
 import {formatShort, sentences} from "../../lib/text/format.js";
-import {type Evidence, errorText, tallySentence} from "../../lib/verify/evidence.js";
 import {chart, nameAxis, nameRows} from "../chart.js";
 import {el} from "../dom.js";
 import {table} from "../table.js";

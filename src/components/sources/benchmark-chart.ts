@@ -3,9 +3,9 @@
 import * as Plot from "@observablehq/plot";
 import {greatest, ticks} from "d3-array";
 import type {Catalog, Reference} from "../../lib/catalog/tables.js";
+import type {Evidence} from "../../lib/compare/evidence.js";
 import {plan} from "../../lib/plan/plan.js";
 import {formatCount, formatShort} from "../../lib/text/format.js";
-import type {Evidence} from "../../lib/verify/evidence.js";
 import {chart} from "../chart.js";
 
 const API_SERVER = "API server";

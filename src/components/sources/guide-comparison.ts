@@ -2,15 +2,15 @@
 
 import {buildBom} from "../../lib/bom/bom.js";
 import {type BomGroup, type BomTotals, describeSizes, sumLines} from "../../lib/bom/groups.js";
+import type {Evidence} from "../../lib/compare/evidence.js";
 import {type ComparisonRow, compareWithGuide, type GuideComparison} from "../../lib/compare/guide-comparison.js";
 import {type ByMethod, type SizingMethod, sizingMethods} from "../../lib/compare/guide-designs.js";
 import type {Reason} from "../../lib/compare/guide-reasons.js";
 import {tcoLabel} from "../../lib/cost/cost.js";
-import type {Forecast} from "../../lib/risk/overview.js";
+import type {Forecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
-import type {Evidence} from "../../lib/verify/evidence.js";
 import {type Child, deferred, el} from "../dom.js";
 import {ask, createWorkerQueue} from "../draws.js";
 import {show} from "../explain.js";

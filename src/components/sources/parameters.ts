@@ -1,7 +1,7 @@
 /** Shows the model's parameters, and whether a plan stays within the sizes at which they were measured. */
 
 import {sort} from "d3-array";
-import {measuredRanges} from "../../lib/sizing/demand.js";
+import {measuredRanges} from "../../lib/sizing/demand/demand.js";
 import {formatCount, formatExact, formatShort} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";

@@ -2,8 +2,8 @@
 
 import {group, groups} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
+import {evaluateAsNumbers} from "../engine/value.js";
 import {lossesOf} from "../failure/losses.js";
-import {evaluateAsNumbers} from "../model/value.js";
 import {allManaged, type Plan} from "../plan/plan.js";
 import {GLOBAL} from "../scenario/parse.js";
 import type {Bom, BomLine} from "./bom.js";

@@ -7,7 +7,7 @@ import {group, sum} from "d3-array";
 import {type Role, tierGroups} from "../catalog/vocabulary.js";
 import {inWholeUsd} from "../cost/cost.js";
 import {diskPerVmGiB} from "../cost/disk-size.js";
-import type {BoughtLine} from "../cost/hardware.js";
+import type {BoughtLine} from "../cost/purchase-summary.js";
 import type {BillLine} from "../model/bill.js";
 import {isRunByCloud, type Plan} from "../plan/plan.js";
 import {extraCosts} from "../plan/roll-up.js";

@@ -2,8 +2,8 @@
 
 import {isRunByCloud, type Plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {traitsOf} from "../sizing/basis-traits.js";
-import {dedicatedFields} from "../sizing/node-sizes.js";
+import {traitsOf} from "../sizing/base/basis-traits.js";
+import {dedicatedFields} from "../sizing/nodes/node-sizes.js";
 import type {Bom} from "./bom.js";
 
 export const optionalTierIds = ["etcd", "observability", "controllers", "fleet", "thanos"] as const;

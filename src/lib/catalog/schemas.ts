@@ -220,7 +220,7 @@ export const practiceRow = sourcedRow({
   correction: note
 });
 
-/** A text with places for what it tells, which `fill` in src/lib/text/fill.ts describes. */
+/** A text with places for what it tells, which `fill` in src/lib/text/message-template.ts describes. */
 export const sentenceRow = z.strictObject({id: text, text});
 
 /** An item of the order list, with places for what is ordered. */

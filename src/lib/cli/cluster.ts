@@ -1,6 +1,9 @@
 import type {Catalog} from "../catalog/tables.js";
 import {isGrowing} from "../growth/fleet.js";
-import {formatMessage} from "../model/say.js";
+import {formatMessage} from "../model/messages.js";
+import {describeAssumptions} from "../operations/health-check/assumptions.js";
+import {scenarioOf} from "../operations/health-check/cluster.js";
+import {type Look, readLooks, seriesOf} from "../operations/health-check/looks.js";
 import {fasterWords, outgrowing, pacedGrowth, paceOf} from "../operations/pace.js";
 import {fieldKeys, fields, type ScenarioInput} from "../scenario/fields.js";
 import {isOfMode} from "../scenario/growth-fields.js";
@@ -8,9 +11,6 @@ import {fieldText} from "../scenario/link.js";
 import {completeScenario} from "../scenario/scenario.js";
 import {formatList} from "../text/format.js";
 import {errorMessage} from "../text/parse.js";
-import {describeAssumptions} from "../verify/assumptions.js";
-import {scenarioOf} from "../verify/cluster.js";
-import {type Look, readLooks, seriesOf} from "../verify/looks.js";
 import type {Command} from "./arguments.js";
 import type {Files} from "./files.js";
 

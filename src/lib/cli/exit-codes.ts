@@ -1,12 +1,12 @@
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import type {Cost} from "../cost/cost.js";
-import type {Range} from "../model/estimates.js";
-import {formatMessage} from "../model/say.js";
+import type {Range} from "../engine/estimates.js";
+import {formatMessage} from "../model/messages.js";
 import {isInClass} from "../plan/capacity.js";
 import {quotaLines} from "../plan/open-quotas.js";
 import type {Plan} from "../plan/plan.js";
-import {limitUsed} from "../sizing/limits.js";
+import {limitUsed} from "../sizing/base/limits.js";
 import {escapeMarkdown, formatCount, formatUsd} from "../text/format.js";
 import type {FailOn} from "./flags.js";
 

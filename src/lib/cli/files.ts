@@ -2,12 +2,12 @@ import type {ListedCloud, PriceBook, PriceBookId} from "../catalog/price-books.j
 import type {ShapeRow} from "../catalog/price-schemas.js";
 import type {ConfigTables, Operations} from "../catalog/tables.js";
 import type {Commitment} from "../catalog/vocabulary.js";
-import type {ConfigFile} from "../config/config-file.js";
 import type {ListTables} from "../lists/list.js";
+import type {ConfigFile} from "../operations/config/config-file.js";
+import type {VerifyTables} from "../operations/health-check/tables.js";
 import type {Sweep, SweepFormat, SweepLines} from "../sweep/rows.js";
 import type {FileTable} from "../text/files.js";
 import type {TableForm} from "../text/tables.js";
-import type {VerifyTables} from "../verify/tables.js";
 import type {Command} from "./arguments.js";
 import type {ExitCode} from "./exit-codes.js";
 

@@ -1,9 +1,9 @@
 import {listedClouds} from "../catalog/price-books.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
+import type {Distribution} from "../risk/distributions.js";
 import {readRiskField} from "../risk/link.js";
 import {parseSpread} from "../risk/marks.js";
 import type {UserSpreads} from "../risk/parameters.js";
-import type {Distribution} from "../risk/spread.js";
 import {fields} from "../scenario/fields.js";
 import {parseField} from "../scenario/parse.js";
 import {parseShard, sweepFormats} from "../sweep/rows.js";

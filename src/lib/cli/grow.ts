@@ -1,9 +1,9 @@
 import type {Catalog} from "../catalog/tables.js";
 import {growthCsv, growthJson, growthRiskText, growthText, paymentsCsv, purchasesCsv} from "../export/growth.js";
 import {fromFirstMilestone, type Growth, isGrowing} from "../growth/fleet.js";
-import {forecastGrowth, type GrowthForecast} from "../growth/growth.js";
+import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
+import {forecastHeadroom} from "../growth/headroom/table.js";
 import {withIdleCost} from "../growth/limits.js";
-import {forecastHeadroom} from "../growth/room.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {budgetOf} from "../risk/budget.js";
 import {growthParameters, growthRisk} from "../risk/growth-risk.js";
@@ -11,7 +11,7 @@ import {parametersOf} from "../risk/parameters.js";
 import {flagOf} from "../scenario/fields.js";
 import {fieldsOfMode, isOfMode} from "../scenario/growth-fields.js";
 import {formatLink} from "../scenario/link.js";
-import {ownNodesOf} from "../sizing/own-nodes.js";
+import {ownNodesOf} from "../sizing/nodes/existing-nodes.js";
 import {formatList} from "../text/format.js";
 import type {Command} from "./arguments.js";
 import {failedChecks} from "./exit-codes.js";
@@ -78,6 +78,6 @@ export async function sayOfNodes(
   ahead = isGrowing(planned.scenario) ? forecastGrowth(planned.scenario, catalog, today) : undefined
 ): Promise<void> {
   if (!ownNodesOf(planned.scenario).length) return;
-  const {nodesVerdict} = await import("../operations/own-nodes.js");
+  const {nodesVerdict} = await import("../growth/existing-node-check.js");
   say(nodesVerdict(planned, catalog, ahead && forecastHeadroom(ahead)).sentence);
 }

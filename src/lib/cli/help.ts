@@ -1,9 +1,9 @@
 /** Builds the help text from data/text/help.txt, the flag table and the scenario fields. */
 
 import {MOST_COMPARED} from "../compare/comparison.js";
-import {parts} from "../config/parts.js";
-import {defaultWords} from "../config/versions.js";
-import {renderTextTemplate} from "../config/yaml.js";
+import {parts} from "../operations/config/parts.js";
+import {defaultWords} from "../operations/config/versions.js";
+import {renderTextTemplate} from "../operations/config/yaml.js";
 import {certainAsData} from "../risk/parameters.js";
 import {type ChoiceField, type Field, type NumberField, specialValueOf} from "../scenario/field-kinds.js";
 import {type FieldKey, fieldKeys, fields, fieldsOf, flagOf, groups} from "../scenario/fields.js";

@@ -1,7 +1,7 @@
 import {sort} from "d3-array";
 import type {PriceBook} from "../catalog/price-books.js";
 import type {PriceRow} from "../catalog/price-schemas.js";
-import {formatPriceBook} from "../cost/own-prices.js";
+import {formatPriceBook} from "../cost/custom-price-book.js";
 import {formatCount, formatList, formatPercent} from "../text/format.js";
 import {throwInvalidValue} from "../text/parse.js";
 import type {Command} from "./arguments.js";

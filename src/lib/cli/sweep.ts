@@ -1,7 +1,7 @@
 import {configRule} from "../catalog/flags.js";
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {ConfigTables} from "../catalog/tables.js";
-import {objectsOf, toYaml} from "../config/yaml.js";
+import {objectsOf, toYaml} from "../operations/config/yaml.js";
 import {flagOf, type ScenarioInput} from "../scenario/fields.js";
 import {fieldText} from "../scenario/link.js";
 import {bookOfScenario} from "../scenario/scenario.js";

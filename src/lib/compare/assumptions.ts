@@ -7,7 +7,7 @@ import {type FieldKey, fieldKeys, fields, groups, type Scenario} from "../scenar
 import {isOfMode} from "../scenario/growth-fields.js";
 import {optionText, shownValue} from "../scenario/link.js";
 import {changedFields} from "../scenario/scenario.js";
-import {platformIdOf} from "../sizing/platform.js";
+import {platformIdOf} from "../sizing/demand/platform.js";
 import {formatCount, formatNumber, formatPercent, formatShort, upperFirst} from "../text/format.js";
 
 export interface Assumption {

@@ -6,10 +6,10 @@ import {describeSwitch, optionalTierIds} from "../bom/switches.js";
 import type {Catalog} from "../catalog/tables.js";
 import {hardwareOf} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {limitUsed} from "../sizing/limits.js";
+import {limitUsed} from "../sizing/base/limits.js";
 import {formatAmount} from "../text/currency.js";
 import {formatList, formatNumber, formatPercent, tierName as scaleTierName} from "../text/format.js";
-import type {Evidence} from "../verify/evidence.js";
+import type {Evidence} from "./evidence.js";
 import {type ByMethod, buildDesigns, type Design, pairTiers, sizingMethods, type TierPair} from "./guide-designs.js";
 import {
   countEtcdMembers,

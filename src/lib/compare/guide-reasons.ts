@@ -4,12 +4,12 @@ import {greatest, max, sum} from "d3-array";
 import type {TierId} from "../bom/bom.js";
 import {type BomGroup, sumLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
-import {ruleRow} from "../model/rows.js";
+import {ruleRow} from "../model/catalog-lookup.js";
 import {isRunByCloud, type Plan} from "../plan/plan.js";
 import {describeConstraint} from "../plan/summary.js";
-import {isBeyondLarge} from "../sizing/guide.js";
+import {isBeyondLarge} from "../sizing/base/guide.js";
 import {formatCount, formatList, formatNumber, formatPercent, formatShort} from "../text/format.js";
-import type {Evidence} from "../verify/evidence.js";
+import type {Evidence} from "./evidence.js";
 import type {ByMethod, Design, TierPair} from "./guide-designs.js";
 
 export interface Reason {

@@ -1,7 +1,7 @@
 /** Rounds disks up to the sizes that people order. Only what is shown is rounded; costs use the size that the plan requires. */
 
 import {sum} from "d3-array";
-import type {BoughtLine} from "./hardware.js";
+import type {BoughtLine} from "./purchase-summary.js";
 
 export const DISK_STEP_GIB = 10;
 

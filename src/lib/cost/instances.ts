@@ -3,15 +3,15 @@ import type {PriceBook} from "../catalog/price-books.js";
 import type {PriceRow, ShapeRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type Commitment, commitments} from "../catalog/vocabulary.js";
-import {gbToGib} from "../model/arithmetic.js";
-import type {bounds} from "../model/estimates.js";
-import {memoize} from "../model/once.js";
-import {ruleValue} from "../model/rows.js";
-import {HOURS_PER_MONTH} from "../model/sums.js";
-import type {Value} from "../model/value.js";
+import {HOURS_PER_MONTH} from "../engine/common-formulas.js";
+import type {bounds} from "../engine/estimates.js";
+import {gbToGib} from "../engine/formula-compiler.js";
+import {memoize} from "../engine/memoize.js";
+import type {Value} from "../engine/value.js";
+import {ruleValue} from "../model/catalog-lookup.js";
 import type {Scenario} from "../scenario/fields.js";
-import type {MessageParams} from "../text/fill.js";
 import {formatList, formatNumber} from "../text/format.js";
+import type {MessageParams} from "../text/message-template.js";
 import {pricesOf, usdOf} from "./pricing.js";
 
 export interface Need {

@@ -1,9 +1,9 @@
 import type {Catalog} from "../catalog/tables.js";
-import {fixedRange, type Range} from "../model/estimates.js";
-import {type Formula, formula} from "../model/formula.js";
-import {memoize} from "../model/once.js";
-import {cents, fractionOf, product, sum} from "../model/sums.js";
-import {branchOn, figure, fromScenario, type Value} from "../model/value.js";
+import {cents, fractionOf, product, sum} from "../engine/common-formulas.js";
+import {fixedRange, type Range} from "../engine/estimates.js";
+import {type Formula, formula} from "../engine/formula.js";
+import {memoize} from "../engine/memoize.js";
+import {branchOn, figure, fromScenario, type Value} from "../engine/value.js";
 import {
   type CostLineValues,
   costInput,

@@ -1,12 +1,12 @@
+import {sumOver} from "../engine/common-formulas.js";
+import type {Range} from "../engine/estimates.js";
+import {figure, fromScenario, type Operand, type Value} from "../engine/value.js";
 import type {BillLineValues} from "../model/bill.js";
-import type {Range} from "../model/estimates.js";
-import {formatMessage} from "../model/say.js";
-import {sumOver} from "../model/sums.js";
-import {figure, fromScenario, type Operand, type Value} from "../model/value.js";
+import {formatMessage} from "../model/messages.js";
 import {GLOBAL} from "../scenario/parse.js";
-import {createSizingContext, fleetLoad} from "../sizing/context.js";
-import {sentSeries} from "../sizing/demand.js";
-import {eachOf, hostedClusters} from "../sizing/hosted-control-planes.js";
+import {createSizingContext, fleetLoad} from "../sizing/base/context.js";
+import {sentSeries} from "../sizing/demand/demand.js";
+import {eachOf, hostedClusters} from "../sizing/demand/hosted-control-planes.js";
 import {
   type CostablePlan,
   type CostKind,

@@ -1,15 +1,15 @@
 import {groups} from "d3-array";
-import type {Range} from "../model/estimates.js";
-import {layoutConstant} from "../model/rows.js";
-import {formatMessage} from "../model/say.js";
-import {sumOver, sumValues} from "../model/sums.js";
-import {branchOn, figure, type Operand, rangeOf, type Value} from "../model/value.js";
+import {sumOver, sumValues} from "../engine/common-formulas.js";
+import type {Range} from "../engine/estimates.js";
+import {branchOn, figure, type Operand, rangeOf, type Value} from "../engine/value.js";
+import {layoutConstant} from "../model/catalog-lookup.js";
+import {formatMessage} from "../model/messages.js";
 import {GLOBAL} from "../scenario/parse.js";
-import {constantOf, createSizingContext, type SizingContext} from "../sizing/context.js";
-import {type DemandValues, scrapedSeries} from "../sizing/demand.js";
-import {managementNodeCount} from "../sizing/hardware.js";
-import {managedRegions} from "../sizing/management.js";
-import type {MessageParams} from "../text/fill.js";
+import {constantOf, createSizingContext, type SizingContext} from "../sizing/base/context.js";
+import {type DemandValues, scrapedSeries} from "../sizing/demand/demand.js";
+import {managementNodeCount} from "../sizing/nodes/node-groups.js";
+import {managedRegions} from "../sizing/placement/placement.js";
+import type {MessageParams} from "../text/message-template.js";
 import {
   type CostablePlan,
   onFleet,

@@ -1,10 +1,10 @@
 /** Estimates the managed control plane fees of the workload clusters, which no plan includes. */
 
 import type {PriceBook} from "../catalog/price-books.js";
-import {HOURS_PER_MONTH} from "../model/sums.js";
-import {evaluateAsNumbers, numberOf} from "../model/value.js";
+import {HOURS_PER_MONTH} from "../engine/common-formulas.js";
+import {evaluateAsNumbers, numberOf} from "../engine/value.js";
 import type {Scenario} from "../scenario/fields.js";
-import {managedClusters} from "../sizing/management.js";
+import {managedClusters} from "../sizing/placement/placement.js";
 import {priceRegionOf, pricesOf} from "./pricing.js";
 
 export interface WorkloadFees {

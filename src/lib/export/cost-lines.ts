@@ -2,7 +2,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {roleName} from "../catalog/vocabulary.js";
 import {type CostLine, type foldCosts, termOfLine} from "../cost/cost.js";
 import {itemName, kindName, purchasePlace} from "../cost/pricing.js";
-import {formatMessage} from "../model/say.js";
+import {formatMessage} from "../model/messages.js";
 import {isOnExistingHosts, isSpread} from "../plan/headline.js";
 import type {Plan} from "../plan/plan.js";
 import {type Columns, column} from "../text/columns.js";

@@ -1,5 +1,5 @@
 import type {QuotaLine} from "../plan/open-quotas.js";
-import type {Limit} from "../sizing/limits.js";
+import type {Limit} from "../sizing/base/limits.js";
 import {type Columns, column} from "../text/columns.js";
 import {formatPercent, formatShort} from "../text/format.js";
 

@@ -1,5 +1,5 @@
 import type {Catalog} from "../catalog/tables.js";
-import type {GrowthForecast} from "../growth/growth.js";
+import type {GrowthForecast} from "../growth/forecast.js";
 import {buildCashFlow, moneyRows} from "../growth/money.js";
 
 /** What is paid for a growing fleet, with its budget where that has been drawn. */

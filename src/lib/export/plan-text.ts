@@ -8,13 +8,13 @@ import type {Catalog} from "../catalog/tables.js";
 import {roleName} from "../catalog/vocabulary.js";
 import {withoutPrice} from "../cost/cost.js";
 import {orderableDiskGiB} from "../cost/disk-size.js";
-import {checkExistingHostFit, ownHostsWords} from "../cost/own-hosts.js";
+import {checkExistingHostFit, ownHostsWords} from "../cost/existing-hosts.js";
 import {regionWords} from "../cost/pricing.js";
 import {answerOf, fleetSentence} from "../growth/headline.js";
+import {forecastHeadroom} from "../growth/headroom/table.js";
 import {findAddedPurchase} from "../growth/money.js";
-import {forecastHeadroom} from "../growth/room.js";
 import type {BillLine} from "../model/bill.js";
-import {formatMessage} from "../model/say.js";
+import {formatMessage} from "../model/messages.js";
 import {describePricing, hasPrice, headline, managersWords, priceWords, spreadWords} from "../plan/headline.js";
 import {type QuotaLine, quotaLines} from "../plan/open-quotas.js";
 import {hardwareOf, isRunByCloud, type Plan} from "../plan/plan.js";
@@ -22,8 +22,8 @@ import {purchaseFor} from "../plan/roll-up.js";
 import {canaryOffer, managedOffer, optionalTiers} from "../plan/tiers.js";
 import type {FieldKey} from "../scenario/fields.js";
 import {formatFlag} from "../scenario/flag-names.js";
-import {traitsOf} from "../sizing/basis-traits.js";
-import type {Limit} from "../sizing/limits.js";
+import {traitsOf} from "../sizing/base/basis-traits.js";
+import type {Limit} from "../sizing/base/limits.js";
 import {type Currency, convertAmounts, formatAmount} from "../text/currency.js";
 import {
   formatCount,

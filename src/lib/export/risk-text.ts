@@ -1,8 +1,8 @@
 /** Formats the report of `headroom risk --format table`. */
 
 import type {Catalog} from "../catalog/tables.js";
-import {formatMessage} from "../model/say.js";
-import {type OutcomeWords, resultWords, unitBeside} from "../risk/questions.js";
+import {formatMessage} from "../model/messages.js";
+import {type OutcomeWords, resultWords, unitBeside} from "../queries/protocol.js";
 import type {Risk} from "../risk/risk.js";
 import {type OutcomeAnswer, outcomeOf} from "../risk/sensitivity.js";
 import type {Chance, Summary} from "../risk/summary.js";

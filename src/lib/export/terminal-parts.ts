@@ -3,14 +3,14 @@
 import {buildBom} from "../bom/bom.js";
 import {sumLines} from "../bom/groups.js";
 import {type LimitClass, limitSubjectName} from "../catalog/vocabulary.js";
+import {actionText, scheduleActions} from "../growth/actions.js";
 import {dateText} from "../growth/dates.js";
-import type {GrowthForecast} from "../growth/growth.js";
+import type {GrowthForecast} from "../growth/forecast.js";
+import {type RoomRow, roomCells} from "../growth/headroom/table.js";
 import {buildCashFlow, type Money, type MoneyRow, moneyRows} from "../growth/money.js";
-import {actionText, scheduleActions} from "../growth/outlook.js";
 import {describeReserveNow, findReservedPlan} from "../growth/reserve.js";
-import {type RoomRow, roomCells} from "../growth/room.js";
 import {hardwareOf, type Plan} from "../plan/plan.js";
-import type {Status} from "../sizing/limits.js";
+import type {Status} from "../sizing/base/limits.js";
 import {type Currency, convertAmounts, displayCurrency, formatMoney, USD} from "../text/currency.js";
 import {formatCount, formatNumber, formatUsd, upperFirst} from "../text/format.js";
 import {bulletList, formatTable, section, wrap} from "../text/terminal.js";

@@ -1,12 +1,12 @@
 import {group} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import type {Role} from "../catalog/vocabulary.js";
-import {addChanges, type MachineChange} from "../cost/hardware.js";
+import {addChanges, type MachineChange} from "../cost/purchase-summary.js";
+import {cents, fractionOf, product, sumOfCents, sumOver, sumValues} from "../engine/common-formulas.js";
+import {figure, fromScenario, numberOf, type Value, withLocation} from "../engine/value.js";
 import type {BillLineValues} from "../model/bill.js";
-import {cents, fractionOf, product, sumOfCents, sumOver, sumValues} from "../model/sums.js";
-import {figure, fromScenario, numberOf, type Value, withLocation} from "../model/value.js";
 import {isRunByCloud, type PlanValues} from "../plan/plan.js";
-import {limitUsed, plainUse} from "../sizing/limits.js";
+import {limitUsed, plainUse} from "../sizing/base/limits.js";
 import {sitesOf} from "./losses.js";
 
 export interface HardwareAmounts {

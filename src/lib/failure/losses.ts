@@ -1,14 +1,14 @@
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {layoutConstant} from "../model/rows.js";
-import {fractionOf, sumOver, sumValues} from "../model/sums.js";
-import {figure, fromScenario, numberOf, type Value, withLocation} from "../model/value.js";
+import {fractionOf, sumOver, sumValues} from "../engine/common-formulas.js";
+import {figure, fromScenario, numberOf, type Value, withLocation} from "../engine/value.js";
+import {layoutConstant} from "../model/catalog-lookup.js";
 import type {PlanValues} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
-import {createSizingContext, type PartLoad, type SizingContext} from "../sizing/context.js";
-import type {DemandValues} from "../sizing/demand.js";
-import {contextOfPart, subfleetsOf} from "../sizing/environments.js";
-import {hostedClusters} from "../sizing/hosted-control-planes.js";
+import {createSizingContext, type PartLoad, type SizingContext} from "../sizing/base/context.js";
+import {contextOfPart, subfleetsOf} from "../sizing/base/environments.js";
+import type {DemandValues} from "../sizing/demand/demand.js";
+import {hostedClusters} from "../sizing/demand/hosted-control-planes.js";
 
 /** What may fail as one, the smallest first; a site is one of the zones or buildings that a region's nodes stand in. */
 export const failureScopes = ["site", "management-cluster", "region"] as const;

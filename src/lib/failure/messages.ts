@@ -1,13 +1,13 @@
 import type {Catalog} from "../catalog/tables.js";
 import type {Role} from "../catalog/vocabulary.js";
-import {changeWords} from "../cost/hardware.js";
-import type {Estimate} from "../model/estimates.js";
-import {formatMessage} from "../model/say.js";
-import {type Evaluated, numberOf, type Value} from "../model/value.js";
+import {changeWords} from "../cost/purchase-summary.js";
+import type {Estimate} from "../engine/estimates.js";
+import {type Evaluated, numberOf, type Value} from "../engine/value.js";
+import {formatMessage} from "../model/messages.js";
 import type {PlanValues} from "../plan/plan.js";
 import {GLOBAL} from "../scenario/parse.js";
-import type {MessageParams} from "../text/fill.js";
 import {formatDuration, formatNumber, formatQuantity} from "../text/format.js";
+import type {MessageParams} from "../text/message-template.js";
 import type {MissingHardware, OverLimit} from "./capacity.js";
 import {type FailureScope, failureScopes, type LossValues, losesHosted} from "./losses.js";
 

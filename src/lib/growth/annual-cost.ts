@@ -3,10 +3,10 @@
 import {groups, sum} from "d3-array";
 import type {AddedPurchase} from "../bom/bom.js";
 import {inWholeUsd} from "../cost/cost.js";
-import {MONTHS_PER_YEAR} from "../model/sums.js";
+import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
 import type {Currency} from "../text/currency.js";
 import {monthlyDepreciation} from "./depreciation.js";
-import type {GrowthForecast} from "./growth.js";
+import type {GrowthForecast} from "./forecast.js";
 import type {GrowthMonth} from "./inventory.js";
 import {findAddedPurchase, type Money, roundDepreciation} from "./money.js";
 import {describePaymentPeriod} from "./purchases.js";

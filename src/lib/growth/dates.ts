@@ -1,4 +1,4 @@
-import {MONTHS_PER_YEAR} from "../model/sums.js";
+import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
 import {dayText, monthText} from "../text/dates.js";
 
 const DAY_MS = 86_400_000;

@@ -2,7 +2,7 @@
 
 import {mean, min, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {ownHostsIn} from "../cost/own-hosts.js";
+import {ownHostsIn} from "../cost/existing-hosts.js";
 import type {Plan} from "../plan/plan.js";
 
 /** Returns one month's depreciation, in USD, of the existing hosts that a plan uses. It is 0 for clouds and new servers. */

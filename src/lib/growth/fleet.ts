@@ -1,10 +1,10 @@
 import type {Catalog} from "../catalog/tables.js";
-import {MONTHS_PER_YEAR} from "../model/sums.js";
+import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
 import type {ClusterClass, Milestone} from "../scenario/field-kinds.js";
 import {fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
 import {ASSUMED_PERCENT, type GrowthKey} from "../scenario/growth-fields.js";
 import {completeScenario} from "../scenario/scenario.js";
-import {scaleScenario} from "../sizing/management.js";
+import {scaleScenario} from "../sizing/placement/placement.js";
 import {addDays, addMonths, daysBetween, firstOfNextMonth, monthsUntil} from "./dates.js";
 
 /** What a scenario's growth comes to; `step` is for how many months a purchase is made. */

@@ -1,11 +1,11 @@
 /** Summarizes a forecast for the Limits page. The result holds only data, because it comes from a worker. */
 
 import {hardwareOf} from "../plan/plan.js";
-import type {GrowthForecast} from "./growth.js";
+import {type Action, scheduleActions} from "./actions.js";
+import type {GrowthForecast} from "./forecast.js";
 import {fleetSentence} from "./headline.js";
+import {forecastHeadroom, type RoomRow} from "./headroom/table.js";
 import type {LimitAhead} from "./limits.js";
-import {type Action, scheduleActions} from "./outlook.js";
-import {forecastHeadroom, type RoomRow} from "./room.js";
 
 export interface ForecastMonth {
   /** The number of months since the start. */

@@ -1,11 +1,11 @@
 /** Describes the hardware to reserve or order now, for pages and files that also show what is required today. */
 
 import {greatest} from "d3-array";
-import {formatMessage} from "../model/say.js";
+import {formatMessage} from "../model/messages.js";
 import type {Plan} from "../plan/plan.js";
-import {ownNodesOf} from "../sizing/own-nodes.js";
+import {ownNodesOf} from "../sizing/nodes/existing-nodes.js";
 import {dateText} from "./dates.js";
-import type {GrowthForecast} from "./growth.js";
+import type {GrowthForecast} from "./forecast.js";
 
 export type ReserveNow = {
   /** The last month that the hardware covers, such as "July 2028". */

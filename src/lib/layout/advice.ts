@@ -1,22 +1,22 @@
 import type {Catalog} from "../catalog/tables.js";
+import {evaluateAsNumbers} from "../engine/value.js";
 import {countedWords} from "../failure/failure.js";
-import {layoutConstant, rowById, ruleRow} from "../model/rows.js";
-import {formatMessage} from "../model/say.js";
-import {evaluateAsNumbers} from "../model/value.js";
+import {layoutConstant, rowById, ruleRow} from "../model/catalog-lookup.js";
+import {formatMessage} from "../model/messages.js";
 import {managersWords, paidWords} from "../plan/headline.js";
 import {shouldPull} from "../plan/layout-notices.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {diffPlans} from "../plan/tiers.js";
 import type {Environment} from "../scenario/field-kinds.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
-import {traitsOf} from "../sizing/basis-traits.js";
-import {createSizingContext} from "../sizing/context.js";
-import {areSeparate, hasCanary, subfleetsOf} from "../sizing/environments.js";
-import {layerOf} from "../sizing/layers.js";
-import {hostsControlPlanes} from "../sizing/management.js";
-import {recoveryOfOne} from "../sizing/recovery.js";
-import type {MessageParams} from "../text/fill.js";
+import {traitsOf} from "../sizing/base/basis-traits.js";
+import {createSizingContext} from "../sizing/base/context.js";
+import {areSeparate, hasCanary, subfleetsOf} from "../sizing/base/environments.js";
+import {layerOf} from "../sizing/cluster/shared-services.js";
+import {hostsControlPlanes} from "../sizing/placement/placement.js";
+import {recoveryOfOne} from "../sizing/placement/recovery-time.js";
 import {formatDuration, upperFirst} from "../text/format.js";
+import type {MessageParams} from "../text/message-template.js";
 import {layoutWords} from "./compare.js";
 
 /** An answer that can be given: whether the scenario gives it, what giving it sets, and which reason it then has. */

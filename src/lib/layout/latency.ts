@@ -3,14 +3,14 @@ import {type PriceBook, priceFile} from "../catalog/price-books.js";
 import type {PriceRegionRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {greatCircle, pricePlace} from "../cost/pricing.js";
-import {certain, type Estimate} from "../model/estimates.js";
-import {layoutConstant} from "../model/rows.js";
-import {formatMessage} from "../model/say.js";
-import {figure, fromScenario, fromTable, numberOf, type Value} from "../model/value.js";
+import {certain, type Estimate} from "../engine/estimates.js";
+import {figure, fromScenario, fromTable, numberOf, type Value} from "../engine/value.js";
+import {layoutConstant} from "../model/catalog-lookup.js";
+import {formatMessage} from "../model/messages.js";
 import type {PlanValues} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
-import {layerOf} from "../sizing/layers.js";
-import {managedRegions} from "../sizing/management.js";
+import {layerOf} from "../sizing/cluster/shared-services.js";
+import {managedRegions} from "../sizing/placement/placement.js";
 import {formatShort} from "../text/format.js";
 
 /** The round-trip time between two regions, and whether it is set, estimated from their places, or not known at all. */

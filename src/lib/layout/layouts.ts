@@ -1,12 +1,12 @@
 import type {Catalog} from "../catalog/tables.js";
+import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
 import {lossesOf} from "../failure/losses.js";
 import {worstLoss} from "../failure/messages.js";
-import {type Evaluated, evaluateAsNumbers} from "../model/value.js";
 import {type Plan, type PlanValues, plan} from "../plan/plan.js";
 import type {Region} from "../scenario/field-kinds.js";
 import {fields, layouts, type ScenarioInput} from "../scenario/fields.js";
-import {limitUsed} from "../sizing/limits.js";
-import {inOneRegion, type Layout} from "../sizing/management.js";
+import {limitUsed} from "../sizing/base/limits.js";
+import {inOneRegion, type Layout} from "../sizing/placement/placement.js";
 import {sentences} from "../text/format.js";
 import {fleetRttOf, rttMatrix, stretchedSentence} from "./latency.js";
 

@@ -1,6 +1,6 @@
 import type {Operations} from "../catalog/tables.js";
-import {formatMessage} from "../model/say.js";
-import type {MessageParams} from "../text/fill.js";
+import {formatMessage} from "../model/messages.js";
+import type {MessageParams} from "../text/message-template.js";
 import {type NumberOptions, readNumber} from "../text/numbers.js";
 import {quoted} from "../text/parse.js";
 import {numbersIn, readTextTable, type TableForm, type TableRow, withoutTotals} from "../text/tables.js";

@@ -1,6 +1,6 @@
 import {greatest, rollup, sum} from "d3-array";
 import type {PriceBook} from "../catalog/price-books.js";
-import {priceBookForm} from "../cost/own-price-rows.js";
+import {priceBookForm} from "../cost/custom-price-rows.js";
 import {plainText, quoted} from "../text/parse.js";
 import {readTextTable, type TableForm} from "../text/tables.js";
 import {type ListTables, listForm, readList, said} from "./list.js";

@@ -1,9 +1,9 @@
 import type {BillRow} from "../catalog/schemas.js";
 import type {Role} from "../catalog/vocabulary.js";
+import {product} from "../engine/common-formulas.js";
+import {fixedRange, type Range} from "../engine/estimates.js";
+import {type Evaluated, figure, type Value} from "../engine/value.js";
 import type {FieldKey} from "../scenario/fields.js";
-import {fixedRange, type Range} from "./estimates.js";
-import {product} from "./sums.js";
-import {type Evaluated, figure, type Value} from "./value.js";
 
 /** What of a line of the bill does not depend on where it stands. Sizes are for one node, or for one instance. */
 export interface BillLineSpec {

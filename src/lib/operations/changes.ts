@@ -1,12 +1,12 @@
 import {greatest, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {formatMessage} from "../model/say.js";
+import {nodesApart, nodesVerdict} from "../growth/existing-node-check.js";
+import {formatMessage} from "../model/messages.js";
 import {plan} from "../plan/plan.js";
-import type {MessageParams} from "../text/fill.js";
 import {formatPercent, toThreeDigits} from "../text/format.js";
-import {GIB, nodeFigures, type OwnCluster, quotaOf, scenarioOf} from "../verify/cluster.js";
-import type {VerifyTables} from "../verify/tables.js";
-import {nodesApart, nodesVerdict} from "./own-nodes.js";
+import type {MessageParams} from "../text/message-template.js";
+import {GIB, nodeFigures, type OwnCluster, quotaOf, scenarioOf} from "./health-check/cluster.js";
+import type {VerifyTables} from "./health-check/tables.js";
 import {figureOf} from "./pace.js";
 
 /** What is otherwise than at the look before, a sentence each: the fleet, versions, etcd, nodes and flags. */

@@ -2,9 +2,9 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {fleetOf, scenarioOf} from "../verify/cluster.js";
-import type {readMeasurements} from "../verify/measurements.js";
-import type {VerifyTables} from "../verify/tables.js";
+import {fleetOf, scenarioOf} from "./health-check/cluster.js";
+import type {readMeasurements} from "./health-check/measurements.js";
+import type {VerifyTables} from "./health-check/tables.js";
 import {pacedGrowth, paceOf} from "./pace.js";
 
 export type LoadedFiles = ReturnType<typeof readMeasurements>;

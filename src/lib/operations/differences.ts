@@ -1,17 +1,17 @@
 import type {Catalog} from "../catalog/tables.js";
 import {measurableFigures} from "../catalog/vocabulary.js";
-import {formatMessage} from "../model/say.js";
-import {numberOf} from "../model/value.js";
+import {numberOf} from "../engine/value.js";
+import {nodesApart} from "../growth/existing-node-check.js";
+import {formatMessage} from "../model/messages.js";
 import {largestClusterDemand, type Plan, plan} from "../plan/plan.js";
 import {shownValue} from "../scenario/link.js";
-import {targetValue} from "../sizing/targets.js";
-import type {MessageParams} from "../text/fill.js";
+import {targetValue} from "../sizing/demand/targets.js";
 import {toThreeDigits} from "../text/format.js";
-import {nodeFigures, type OwnCluster, scenarioOf} from "../verify/cluster.js";
-import {measuredAgainst} from "../verify/compare.js";
-import {plannedNodes} from "../verify/limits.js";
-import type {VerifyTables} from "../verify/tables.js";
-import {nodesApart} from "./own-nodes.js";
+import type {MessageParams} from "../text/message-template.js";
+import {nodeFigures, type OwnCluster, scenarioOf} from "./health-check/cluster.js";
+import {measuredAgainst} from "./health-check/compare.js";
+import {plannedNodes} from "./health-check/limits.js";
+import type {VerifyTables} from "./health-check/tables.js";
 import {ruleOf} from "./pace.js";
 
 /**

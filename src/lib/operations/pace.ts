@@ -1,13 +1,13 @@
 import {median, pairs, sum} from "d3-array";
+import type {Estimate} from "../engine/estimates.js";
 import {addMonths} from "../growth/dates.js";
-import type {Estimate} from "../model/estimates.js";
-import {rowById} from "../model/rows.js";
-import {formatMessage} from "../model/say.js";
+import {rowById} from "../model/catalog-lookup.js";
+import {formatMessage} from "../model/messages.js";
 import {dayText} from "../text/dates.js";
 import {toThreeDigits} from "../text/format.js";
-import type {OwnCluster} from "../verify/cluster.js";
-import {measured, measuredValues} from "../verify/limits.js";
-import type {VerifyTables} from "../verify/tables.js";
+import type {OwnCluster} from "./health-check/cluster.js";
+import {measured, measuredValues} from "./health-check/limits.js";
+import type {VerifyTables} from "./health-check/tables.js";
 
 const DAY_MS = 86_400_000;
 const MONTH_DAYS = 365.25 / 12;

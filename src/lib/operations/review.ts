@@ -1,21 +1,21 @@
 import {sort} from "d3-array";
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
+import type {Estimate} from "../engine/estimates.js";
+import {type Action, scheduleActions, whenWords} from "../growth/actions.js";
 import {addMonths, dateText, firstOfNextMonth, monthsUntil} from "../growth/dates.js";
-import {forecastGrowth, type GrowthForecast} from "../growth/growth.js";
-import {type Action, scheduleActions, whenWords} from "../growth/outlook.js";
-import type {RoomRow} from "../growth/room.js";
-import {forecastHeadroom} from "../growth/room.js";
-import {createHeadroomSearch} from "../growth/room-ends.js";
-import type {Estimate} from "../model/estimates.js";
-import {formatMessage} from "../model/say.js";
+import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
+import {createHeadroomSearch} from "../growth/headroom/search.js";
+import type {RoomRow} from "../growth/headroom/table.js";
+import {forecastHeadroom} from "../growth/headroom/table.js";
+import {formatMessage} from "../model/messages.js";
 import type {Plan} from "../plan/plan.js";
-import type {Limit} from "../sizing/limits.js";
-import {ownNodesOf} from "../sizing/own-nodes.js";
+import type {Limit} from "../sizing/base/limits.js";
+import {ownNodesOf} from "../sizing/nodes/existing-nodes.js";
 import {formatShort, upperFirst} from "../text/format.js";
-import type {OwnCluster} from "../verify/cluster.js";
-import type {VerifyTables} from "../verify/tables.js";
 import {changesSince} from "./changes.js";
 import {differences} from "./differences.js";
+import type {OwnCluster} from "./health-check/cluster.js";
+import type {VerifyTables} from "./health-check/tables.js";
 import {judgeCluster, type Mend} from "./own-cluster.js";
 import {
   dayOf,

@@ -1,22 +1,22 @@
 import {groups, maxIndex, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
+import {memoize} from "../engine/memoize.js";
+import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
 import type {BillLineSpec} from "../model/bill.js";
-import {memoize} from "../model/once.js";
-import {ruleRow} from "../model/rows.js";
-import {formatMessage} from "../model/say.js";
-import {type Evaluated, evaluateAsNumbers} from "../model/value.js";
+import {ruleRow} from "../model/catalog-lookup.js";
+import {formatMessage} from "../model/messages.js";
 import type {Scenario} from "../scenario/fields.js";
-import {createSizingContext, type FleetShare} from "../sizing/context.js";
-import {demandOf} from "../sizing/demand.js";
-import {contextOfPart, isSplit} from "../sizing/environments.js";
-import {tierOf} from "../sizing/guide.js";
-import {managementNodeCount} from "../sizing/hardware.js";
-import {limitUsage} from "../sizing/limit-use.js";
-import {type Limit, limitsOf, withFixedNodes} from "../sizing/limits.js";
-import {managedFleet} from "../sizing/managed-fleet.js";
-import {placeManagementClusters, scaleScenario, splitFleet} from "../sizing/management.js";
-import {type OwnNodes, rowOf} from "../sizing/own-nodes.js";
+import {createSizingContext, type FleetShare} from "../sizing/base/context.js";
+import {contextOfPart, isSplit} from "../sizing/base/environments.js";
+import {tierOf} from "../sizing/base/guide.js";
+import {type Limit, limitsOf, withFixedNodes} from "../sizing/base/limits.js";
+import {limitUsage} from "../sizing/cluster/limit-usage.js";
+import {demandOf} from "../sizing/demand/demand.js";
+import {managedFleet} from "../sizing/fleet/subfleets.js";
+import {type OwnNodes, rowOf} from "../sizing/nodes/existing-nodes.js";
+import {managementNodeCount} from "../sizing/nodes/node-groups.js";
+import {placeManagementClusters, scaleScenario, splitFleet} from "../sizing/placement/placement.js";
 import {hardwareOf, type Plan, type PlannedHardware, plan} from "./plan.js";
 
 /** Whether a limit counts for a class: each class includes the ones before it, as with --fail-on. */

@@ -1,18 +1,24 @@
 import {extent, greatest, groups, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {factsOf, limitSubjectName, type Role} from "../catalog/vocabulary.js";
+import {numberOf} from "../engine/value.js";
 import type {BillLineValues, Notice} from "../model/bill.js";
-import {ruleRow} from "../model/rows.js";
-import {createNotice, formatMessage} from "../model/say.js";
-import {numberOf} from "../model/value.js";
+import {ruleRow} from "../model/catalog-lookup.js";
+import {createNotice, formatMessage} from "../model/messages.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
 import {optionText} from "../scenario/link.js";
-import type {SizedManagementCluster} from "../sizing/cluster-sizes.js";
-import {limitRowOf} from "../sizing/context.js";
-import {measuredRanges} from "../sizing/demand.js";
-import type {FleetSizing} from "../sizing/figures.js";
-import {flavourOf, hostedClusters, hostedLoads, hostedNodes, sizeIfAlike} from "../sizing/hosted-control-planes.js";
-import {isFatal, type Limit, type LimitValues, limitUsed, plainUse} from "../sizing/limits.js";
+import {limitRowOf} from "../sizing/base/context.js";
+import {isFatal, type Limit, type LimitValues, limitUsed, plainUse} from "../sizing/base/limits.js";
+import type {SizedManagementCluster} from "../sizing/cluster/size-cluster.js";
+import {measuredRanges} from "../sizing/demand/demand.js";
+import {
+  flavourOf,
+  hostedClusters,
+  hostedLoads,
+  hostedNodes,
+  sizeIfAlike
+} from "../sizing/demand/hosted-control-planes.js";
+import type {FleetSizing} from "../sizing/fleet/size-fleet.js";
 import {formatMinutes, formatQuantity, formatShort, lowerFirst} from "../text/format.js";
 import {toSentenceCase} from "../text/sentence-case.js";
 import {quotaNotice, quotaProblem} from "./open-quotas.js";

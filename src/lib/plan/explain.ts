@@ -1,13 +1,13 @@
 import type {BillRow, StatedTotal} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {linesAlike} from "../cost/cost.js";
-import {boughtTotals} from "../cost/hardware.js";
+import {boughtTotals} from "../cost/purchase-summary.js";
+import {product, sumOfCents, sumValues} from "../engine/common-formulas.js";
+import {memoize} from "../engine/memoize.js";
+import {figure, fromScenario, fromTable, type Value, withLocation} from "../engine/value.js";
 import {BILL, filterBillLines} from "../model/bill.js";
+import {ruleValue} from "../model/catalog-lookup.js";
 import {type Explanation, explaining} from "../model/explanation.js";
-import {memoize} from "../model/once.js";
-import {ruleValue} from "../model/rows.js";
-import {product, sumOfCents, sumValues} from "../model/sums.js";
-import {figure, fromScenario, fromTable, type Value, withLocation} from "../model/value.js";
 import {rolloutWith} from "../rollout/rollout.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
 import {unescaped} from "../text/format.js";

@@ -1,11 +1,11 @@
 import {sum} from "d3-array";
+import {numberOf} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
-import {layoutConstant} from "../model/rows.js";
-import {createNotice} from "../model/say.js";
-import {numberOf} from "../model/value.js";
-import type {SizingContext} from "../sizing/context.js";
-import type {FiguresValues, FleetSizing} from "../sizing/figures.js";
-import {isBeyondLarge} from "../sizing/guide.js";
+import {layoutConstant} from "../model/catalog-lookup.js";
+import {createNotice} from "../model/messages.js";
+import type {SizingContext} from "../sizing/base/context.js";
+import {isBeyondLarge} from "../sizing/base/guide.js";
+import type {FiguresValues, FleetSizing} from "../sizing/fleet/size-fleet.js";
 import {
   hasResidencyElsewhere,
   hostsControlPlanes,
@@ -14,7 +14,7 @@ import {
   managedRegions,
   needsSecondManagementCluster,
   type Placement
-} from "../sizing/management.js";
+} from "../sizing/placement/placement.js";
 
 type Planned = Pick<FiguresValues, "scenario" | "management" | "tier">;
 type Check = (plan: Planned, made: FleetSizing) => Notice | false | undefined;

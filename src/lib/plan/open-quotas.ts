@@ -1,8 +1,8 @@
 import type {Catalog} from "../catalog/tables.js";
-import {createNotice, formatMessage} from "../model/say.js";
-import {type Evaluated, numberOf, type Value} from "../model/value.js";
+import {type Evaluated, numberOf, type Value} from "../engine/value.js";
+import {createNotice, formatMessage} from "../model/messages.js";
 import {fields, type Scenario} from "../scenario/fields.js";
-import {type Needed, quotaRows, quotasOver, quotasText, type UncheckedQuotaValues} from "../sizing/quotas.js";
+import {type Needed, quotaRows, quotasOver, quotasText, type UncheckedQuotaValues} from "../sizing/fleet/quotas.js";
 import type {Plan, PlanValues} from "./values.js";
 
 type Quotas = Pick<PlanValues, "scenario" | "quotas" | "uncheckedQuotas">;

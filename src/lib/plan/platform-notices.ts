@@ -1,14 +1,14 @@
 import type {ComponentRow, PlatformRow} from "../catalog/platform-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
+import type {Level} from "../engine/estimates.js";
+import {estimateOf, numberOf} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
-import type {Level} from "../model/estimates.js";
-import {ruleRow} from "../model/rows.js";
-import {createNotice} from "../model/say.js";
-import {estimateOf, numberOf} from "../model/value.js";
-import type {SizedManagementCluster} from "../sizing/cluster-sizes.js";
-import type {SizingContext} from "../sizing/context.js";
-import {type Component, objectsOn, requestRange, resolvePlatform} from "../sizing/platform.js";
-import {restoresItself} from "../sizing/recovery.js";
+import {ruleRow} from "../model/catalog-lookup.js";
+import {createNotice} from "../model/messages.js";
+import type {SizingContext} from "../sizing/base/context.js";
+import type {SizedManagementCluster} from "../sizing/cluster/size-cluster.js";
+import {type Component, objectsOn, requestRange, resolvePlatform} from "../sizing/demand/platform.js";
+import {restoresItself} from "../sizing/placement/recovery-time.js";
 import {formatQuantity, formatShort} from "../text/format.js";
 
 /** Where the largest management cluster is beyond what is known of the platform, or of one of its components. */

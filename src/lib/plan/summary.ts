@@ -2,7 +2,7 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {limitUsed} from "../sizing/limits.js";
+import {limitUsed} from "../sizing/base/limits.js";
 import {formatCount, formatNumber, formatPercent, lowerFirst, upperFirst} from "../text/format.js";
 import {infeasibleText} from "./headline.js";
 import {hardwareOf, type Plan, plan} from "./plan.js";

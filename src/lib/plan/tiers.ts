@@ -1,18 +1,18 @@
 import {greatest, min} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {factsNamed, tierGroups} from "../catalog/vocabulary.js";
-import {toCents} from "../model/arithmetic.js";
-import {ruleRow} from "../model/rows.js";
-import {formatMessage} from "../model/say.js";
-import {evaluateAsNumbers} from "../model/value.js";
+import {toCents} from "../engine/formula-compiler.js";
+import {evaluateAsNumbers} from "../engine/value.js";
+import {ruleRow} from "../model/catalog-lookup.js";
+import {formatMessage} from "../model/messages.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {traitsOf} from "../sizing/basis-traits.js";
-import {createSizingContext} from "../sizing/context.js";
-import {demandOf} from "../sizing/demand.js";
-import {managementNodeCount} from "../sizing/hardware.js";
-import {type DedicatedTier, dedicatedFields, workerFillRatio} from "../sizing/node-sizes.js";
-import type {MessageParams} from "../text/fill.js";
+import {traitsOf} from "../sizing/base/basis-traits.js";
+import {createSizingContext} from "../sizing/base/context.js";
+import {demandOf} from "../sizing/demand/demand.js";
+import {managementNodeCount} from "../sizing/nodes/node-groups.js";
+import {type DedicatedTier, dedicatedFields, workerFillRatio} from "../sizing/nodes/node-sizes.js";
 import {formatPercent, formatUsdDelta} from "../text/format.js";
+import type {MessageParams} from "../text/message-template.js";
 import {hardwareOf, isRunByCloud, largestClusterDemand, type Plan, plan} from "./plan.js";
 import {type RollUp, rollUpByGroup} from "./roll-up.js";
 

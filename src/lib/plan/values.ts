@@ -1,10 +1,10 @@
 import type {CostValues} from "../cost/cost.js";
-import type {BoughtValues} from "../cost/hardware.js";
+import type {BoughtValues} from "../cost/purchase-summary.js";
+import type {Evaluated} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
-import type {Evaluated} from "../model/value.js";
-import type {FiguresValues} from "../sizing/figures.js";
-import type {LadderRung} from "../sizing/guide.js";
-import type {QuotaValues, UncheckedQuotaValues} from "../sizing/quotas.js";
+import type {LadderRung} from "../sizing/base/guide.js";
+import type {QuotaValues, UncheckedQuotaValues} from "../sizing/fleet/quotas.js";
+import type {FiguresValues} from "../sizing/fleet/size-fleet.js";
 
 /** The schema of its JSON is headroom.plan/2. */
 export interface PlanValues extends FiguresValues {

@@ -1,8 +1,8 @@
 import type {Catalog} from "../catalog/tables.js";
 import type {Notice} from "../model/bill.js";
-import {createNotice} from "../model/say.js";
+import {createNotice} from "../model/messages.js";
 import {capiFor} from "../scenario/scenario.js";
-import {componentOf, type Versions, versionOf} from "../sizing/controllers.js";
+import {componentOf, type Versions, versionOf} from "../sizing/demand/controllers.js";
 import {monthText} from "../text/dates.js";
 
 /** The version of a provider in a scenario, with what it is called; undefined where it has no versions. */

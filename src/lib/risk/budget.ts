@@ -1,7 +1,7 @@
 import {max, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {withFixedPacking} from "../cost/hosts.js";
-import {forecastGrowth, type GrowthForecast} from "../growth/growth.js";
+import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import type {GrowthMonth} from "../growth/inventory.js";
 import {plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";

@@ -1,10 +1,10 @@
-import {type Series, workOutAll} from "../model/arithmetic.js";
-import type {Formula} from "../model/formula.js";
-import {memoize} from "../model/once.js";
-import {largest, product, smallest} from "../model/sums.js";
-import {type Evaluator, numberEvaluator, type SampleColumn, type SourcedRow} from "../model/value.js";
+import {largest, product, smallest} from "../engine/common-formulas.js";
+import type {Formula} from "../engine/formula.js";
+import {type Series, workOutAll} from "../engine/formula-compiler.js";
+import {memoize} from "../engine/memoize.js";
+import {type Evaluator, numberEvaluator, type SampleColumn, type SourcedRow} from "../engine/value.js";
 import {fields, type Scenario} from "../scenario/fields.js";
-import {interpolated, unrounded} from "../sizing/guide.js";
+import {interpolated, unrounded} from "../sizing/base/guide.js";
 import type {Parameter, UncertainField} from "./parameters.js";
 
 /** A number of the model in many draws: the same in all of them, or a column with a value for each. */

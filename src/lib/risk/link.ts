@@ -1,7 +1,7 @@
 import {type ReadNumber, readNumber} from "../text/numbers.js";
+import type {Distribution} from "./distributions.js";
 import {parseSpread} from "./marks.js";
 import {certainAsData} from "./parameters.js";
-import type {Distribution} from "./spread.js";
 
 const bounds = {draws: {min: 100, max: 100_000}, seed: {min: 0, max: 999_999}};
 

@@ -1,6 +1,7 @@
 import {fields} from "../scenario/fields.js";
 import {type NumberOptions, type ReadNumber, readNumber} from "../text/numbers.js";
 import {quoted} from "../text/parse.js";
+import {type Distribution, pointsOf, spreadProblem} from "./distributions.js";
 import {
   boundsOf,
   type Entry,
@@ -11,7 +12,6 @@ import {
   type UserSpreads,
   uncertainFields
 } from "./parameters.js";
-import {type Distribution, pointsOf, spreadProblem} from "./spread.js";
 
 /** A spread that was read, or what is wrong with it, in words that follow its name. */
 type ReadSpread = {readonly spread: Distribution} | {readonly problem: string};

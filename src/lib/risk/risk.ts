@@ -4,7 +4,7 @@ import {type LimitClass, limitClasses, type TierId, tierIds} from "../catalog/vo
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {changedFields} from "../scenario/scenario.js";
-import {limitLabel} from "../sizing/limits.js";
+import {limitLabel} from "../sizing/base/limits.js";
 import {type DrawnPlans, drawMonths, drawPlans, hardwareKeys, type Sample, sampleOf} from "./draws.js";
 import {validSpreads} from "./marks.js";
 import {certainAsData, parametersOf, type Uncertainty, uncertainOnes} from "./parameters.js";

@@ -1,11 +1,11 @@
 import type {Catalog} from "../catalog/tables.js";
-import type {Estimate} from "../model/estimates.js";
-import {formula} from "../model/formula.js";
-import {estimateIn} from "../model/rows.js";
-import {difference, product, sumOver} from "../model/sums.js";
-import {figure, fromScenario, numberOf, type Value} from "../model/value.js";
+import {difference, product, sumOver} from "../engine/common-formulas.js";
+import type {Estimate} from "../engine/estimates.js";
+import {formula} from "../engine/formula.js";
+import {figure, fromScenario, numberOf, type Value} from "../engine/value.js";
+import {estimateIn} from "../model/catalog-lookup.js";
 import type {ClusterClass} from "../scenario/field-kinds.js";
-import type {ClusterLoad, FleetShare, SizingContext} from "../sizing/context.js";
+import type {ClusterLoad, FleetShare, SizingContext} from "../sizing/base/context.js";
 
 export const proportion = formula("{clusters} × {profile clusters} / {fleet clusters}");
 

@@ -1,8 +1,8 @@
 import type {Catalog} from "../catalog/tables.js";
-import {formatMessage} from "../model/say.js";
-import type {Figures} from "../sizing/figures.js";
-import {listed} from "../text/fill.js";
+import {formatMessage} from "../model/messages.js";
+import type {Figures} from "../sizing/fleet/size-fleet.js";
 import {formatDuration} from "../text/format.js";
+import {listed} from "../text/message-template.js";
 import {paceWords, type Rollout} from "./rollout.js";
 import {upgradeMisfit} from "./upgrade.js";
 

@@ -1,15 +1,15 @@
 import type {Catalog} from "../catalog/tables.js";
 import {factsOf} from "../catalog/vocabulary.js";
-import {levels} from "../model/estimates.js";
-import {formatMessage} from "../model/say.js";
-import {type Evaluated, evaluateAsNumbers, figure, fromScenario, type Value} from "../model/value.js";
+import {levels} from "../engine/estimates.js";
+import {type Evaluated, evaluateAsNumbers, figure, fromScenario, type Value} from "../engine/value.js";
+import {formatMessage} from "../model/messages.js";
 import {fields, type Scenario} from "../scenario/fields.js";
 import {optionText} from "../scenario/link.js";
-import {createSizingContext, type FleetShare} from "../sizing/context.js";
-import type {CreationPace} from "../sizing/controllers.js";
-import {contextOfPart} from "../sizing/environments.js";
-import type {FiguresValues} from "../sizing/figures.js";
-import {hasNoControlPlaneMachines, managedClusters, splitFleet} from "../sizing/management.js";
+import {createSizingContext, type FleetShare} from "../sizing/base/context.js";
+import {contextOfPart} from "../sizing/base/environments.js";
+import type {CreationPace} from "../sizing/demand/controllers.js";
+import type {FiguresValues} from "../sizing/fleet/size-fleet.js";
+import {hasNoControlPlaneMachines, managedClusters, splitFleet} from "../sizing/placement/placement.js";
 import {formatDuration} from "../text/format.js";
 import {
   controlPlaneMinutes,

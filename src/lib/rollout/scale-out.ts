@@ -1,11 +1,11 @@
 import type {ScaleOutRow} from "../catalog/reference-schemas.js";
 import type {BatchRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type Formula, formula, inGroups} from "../model/formula.js";
-import {sumOver, sumValues} from "../model/sums.js";
-import {figure, fromScenario, fromTable, numberOf, type Value} from "../model/value.js";
-import type {FleetShare, SizingContext} from "../sizing/context.js";
-import {paceOf} from "../sizing/controllers.js";
+import {sumOver, sumValues} from "../engine/common-formulas.js";
+import {type Formula, formula, inGroups} from "../engine/formula.js";
+import {figure, fromScenario, fromTable, numberOf, type Value} from "../engine/value.js";
+import type {FleetShare, SizingContext} from "../sizing/base/context.js";
+import {paceOf} from "../sizing/demand/controllers.js";
 
 export type BatchPhase = ReturnType<typeof phaseFrom>;
 

@@ -1,9 +1,9 @@
 import {least} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {layoutConstant} from "../model/rows.js";
-import {formatMessage} from "../model/say.js";
-import {evaluateAsNumbers} from "../model/value.js";
-import type {Figures} from "../sizing/figures.js";
+import {evaluateAsNumbers} from "../engine/value.js";
+import {layoutConstant} from "../model/catalog-lookup.js";
+import {formatMessage} from "../model/messages.js";
+import type {Figures} from "../sizing/fleet/size-fleet.js";
 
 type Planned = Pick<Figures, "management" | "demand">;
 

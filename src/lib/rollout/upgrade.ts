@@ -1,11 +1,11 @@
 import type {Catalog} from "../catalog/tables.js";
-import {type Estimate, eachLevel, levels} from "../model/estimates.js";
-import type {Formula} from "../model/formula.js";
-import {formatMessage} from "../model/say.js";
-import {ceilingOfRatio, largest, product, sum, sumOver} from "../model/sums.js";
-import {type Evaluated, estimateOf, figure, fromScenario, numberOf, type Value, withLocation} from "../model/value.js";
-import type {FleetShare, SizingContext} from "../sizing/context.js";
-import {paceOf} from "../sizing/controllers.js";
+import {ceilingOfRatio, largest, product, sum, sumOver} from "../engine/common-formulas.js";
+import {type Estimate, eachLevel, levels} from "../engine/estimates.js";
+import type {Formula} from "../engine/formula.js";
+import {type Evaluated, estimateOf, figure, fromScenario, numberOf, type Value, withLocation} from "../engine/value.js";
+import {formatMessage} from "../model/messages.js";
+import type {FleetShare, SizingContext} from "../sizing/base/context.js";
+import {paceOf} from "../sizing/demand/controllers.js";
 import {formatDuration} from "../text/format.js";
 import {hoursToCreate} from "./creation.js";
 import {groupsOf, rolloutConstant, type UpgradeGroup} from "./groups.js";

@@ -2,9 +2,9 @@ import type {Catalog} from "../catalog/tables.js";
 import {freeName, isObject, jsonInText, parseJson, tryParseJson, valueOrThrow, withErrorPrefix} from "../text/parse.js";
 import {type FieldKey, fields, type ScenarioInput} from "./fields.js";
 import {growthFieldNamed} from "./growth-fields.js";
+import {applyLegacyDefaults, retiredDefaults, VERSION} from "./legacy-defaults.js";
 import {type OpenedScenario, ofSecond, withReadings} from "./link.js";
 import {parseValue} from "./parse.js";
-import {applyLegacyDefaults, retiredDefaults, VERSION} from "./released.js";
 import {problemText, scenarioProblem, withoutDerivedFields} from "./scenario.js";
 
 export const scenarioSchemaId = "headroom.scenario/2";

@@ -7,9 +7,9 @@ import {formatEnvironments} from "./environments.js";
 import {type Amounts, type ClusterClass, type Field, fieldName, type Milestone, sizesIn} from "./field-kinds.js";
 import {type FieldKey, fieldKeys, fieldNamed, fields, type ScenarioInput} from "./fields.js";
 import {growthFieldNamed} from "./growth-fields.js";
+import {applyLegacyDefaults, endOf, mayBeOfFirstTwo, VERSION, withOwnBook} from "./legacy-defaults.js";
 import {formatMilestones} from "./milestones.js";
 import {type Checked, formatAmounts, formatClasses, formatRegions, parseField} from "./parse.js";
-import {applyLegacyDefaults, endOf, mayBeOfFirstTwo, VERSION, withOwnBook} from "./released.js";
 import {bookOfScenario, changedFields, completeScenario, problemText, scenarioProblem} from "./scenario.js";
 
 export interface OpenedScenario {

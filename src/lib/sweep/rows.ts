@@ -1,7 +1,7 @@
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
-import {evaluateAsNumbers} from "../model/value.js";
+import {evaluateAsNumbers} from "../engine/value.js";
 import {type Plan, plan, withCost} from "../plan/plan.js";
 import {type FieldKey, fieldKeys, fields, flagOf, type ScenarioInput} from "../scenario/fields.js";
 import {fieldText} from "../scenario/link.js";

@@ -3,11 +3,11 @@ import {type PriceBook, type PriceBookId, priceBookNames, priceBooks} from "../c
 import type {Catalog} from "../catalog/tables.js";
 import {commitments} from "../catalog/vocabulary.js";
 import {paymentsOf} from "../cost/cost.js";
-import type {Bought} from "../cost/hardware.js";
+import {coresOf, overcommitOf} from "../cost/host-packing.js";
 import {costInput, nearestPlace, type Pricing} from "../cost/pricing.js";
-import {coresOf, overcommitOf} from "../cost/virtual-machines.js";
-import {formatMessage} from "../model/say.js";
-import {type Evaluated, evaluateAsNumbers} from "../model/value.js";
+import type {Bought} from "../cost/purchase-summary.js";
+import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
+import {formatMessage} from "../model/messages.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {Region} from "../scenario/field-kinds.js";
 import type {ScenarioInput} from "../scenario/fields.js";

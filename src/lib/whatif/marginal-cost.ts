@@ -3,7 +3,7 @@
 import type {Catalog} from "../catalog/tables.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {fields, type ScenarioInput} from "../scenario/fields.js";
-import {scaleScenario} from "../sizing/management.js";
+import {scaleScenario} from "../sizing/placement/placement.js";
 
 const NEXT_CLUSTERS = 100;
 

@@ -1,14 +1,14 @@
 import type {Catalog, Reference} from "../catalog/tables.js";
-import {type Estimate, eachLevel} from "../model/estimates.js";
-import {type Formula, formulaFromTemplate} from "../model/formula.js";
-import {memoize} from "../model/once.js";
-import {rowById} from "../model/rows.js";
-import {ceilingOfRatio} from "../model/sums.js";
-import {estimateOf, figure, fromScenario, fromTable, numberOf, type Operand, type Value} from "../model/value.js";
+import {ceilingOfRatio} from "../engine/common-formulas.js";
+import {type Estimate, eachLevel} from "../engine/estimates.js";
+import {type Formula, formulaFromTemplate} from "../engine/formula.js";
+import {memoize} from "../engine/memoize.js";
+import {estimateOf, figure, fromScenario, fromTable, numberOf, type Operand, type Value} from "../engine/value.js";
+import {rowById} from "../model/catalog-lookup.js";
 import {rolloutConstant} from "../rollout/groups.js";
 import type {Scenario} from "../scenario/fields.js";
-import {constantOf} from "../sizing/context.js";
-import {memoryForSeries, samplesGB} from "../sizing/demand.js";
+import {constantOf} from "../sizing/base/context.js";
+import {memoryForSeries, samplesGB} from "../sizing/demand/demand.js";
 import {type WorkloadKey, type WorkloadSettings, workloadFields} from "./fields.js";
 
 export interface WorkloadTables {

@@ -1,13 +1,13 @@
 import {sort} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {limitClasses, limitClassWords} from "../catalog/vocabulary.js";
+import {type Evaluated, estimateOf, evaluateAsNumbers, figure, numberOf} from "../engine/value.js";
 import type {Explanation} from "../model/explanation.js";
 import {explaining} from "../model/explanation.js";
-import {formatMessage} from "../model/say.js";
-import {type Evaluated, estimateOf, evaluateAsNumbers, figure, numberOf} from "../model/value.js";
+import {formatMessage} from "../model/messages.js";
 import {isExplanation} from "../plan/explain.js";
 import type {Plan} from "../plan/plan.js";
-import {statusAt, tightFrom} from "../sizing/limits.js";
+import {statusAt, tightFrom} from "../sizing/base/limits.js";
 import {formatPercent} from "../text/format.js";
 import {completeWorkload, type WorkloadInput} from "./fields.js";
 import {figuresFor, type WorkloadTables} from "./figures.js";

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
 import {sumLines} from "../../../src/lib/bom/groups.js";
-import {forecastGrowth} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {findReservedPlan} from "../../../src/lib/growth/reserve.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";

@@ -1,8 +1,8 @@
 import {expect, test} from "vitest";
 import type {Files} from "../../../src/lib/cli/files.js";
-import type {ConfigFile} from "../../../src/lib/config/config-file.js";
-import {filesFor} from "../../../src/lib/config/files.js";
-import {configHeadline} from "../../../src/lib/config/notices.js";
+import type {ConfigFile} from "../../../src/lib/operations/config/config-file.js";
+import {filesFor} from "../../../src/lib/operations/config/files.js";
+import {configHeadline} from "../../../src/lib/operations/config/notices.js";
 import {commandLine} from "../../cli-files.js";
 import {etcdVersions, kubernetesVersions} from "../../config-context.js";
 import {fleetContextFor} from "../../fleet-context.js";

@@ -3,7 +3,7 @@ import type {AddressInfo} from "node:net";
 import {afterEach, expect, test} from "vitest";
 import {priceBook} from "../../../src/data/tables.js";
 import type {Files} from "../../../src/lib/cli/files.js";
-import {parsePriceBook} from "../../../src/lib/cost/own-prices.js";
+import {parsePriceBook} from "../../../src/lib/cost/custom-price-book.js";
 import {priceLists} from "../../../src/system/price-lists.js";
 import {commandLine} from "../../cli-files.js";
 

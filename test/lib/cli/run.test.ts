@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
-import {formatPriceBook} from "../../../src/lib/cost/own-prices.js";
+import {formatPriceBook} from "../../../src/lib/cost/custom-price-book.js";
 import {riskOf} from "../../../src/lib/risk/risk.js";
 import {fieldKeys, flagOf} from "../../../src/lib/scenario/fields.js";
 import {standardFlag} from "../../../src/lib/scenario/flag-names.js";

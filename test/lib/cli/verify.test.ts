@@ -4,8 +4,8 @@ import {formatShort} from "../../../src/lib/text/format.js";
 import {commandLine} from "../../cli-files.js";
 import {pricedCatalog} from "../../library.js";
 import {lines, written} from "../../own-cluster.js";
-import {healthy, vector} from "../verify/answers.js";
-import {concurrentJob, fioFile, fioJob} from "../verify/fio-results.js";
+import {healthy, vector} from "../operations/health-check/answers.js";
+import {concurrentJob, fioFile, fioJob} from "../operations/health-check/fio-results.js";
 
 const [cluster, machineObject] = ["Cluster", "Machine"].map((kind) => ({apiVersion: "cluster.x-k8s.io/v1beta2", kind}));
 const files: Record<string, string> = {

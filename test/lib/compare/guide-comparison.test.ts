@@ -1,12 +1,12 @@
 import {readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import type {Evidence} from "../../../src/lib/compare/evidence.js";
 import {compareWithGuide, type GuideComparison} from "../../../src/lib/compare/guide-comparison.js";
 import {sizingMethods} from "../../../src/lib/compare/guide-designs.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {scaleTierPresets} from "../../../src/lib/scenario/scale-tiers.js";
-import type {Evidence} from "../../../src/lib/verify/evidence.js";
 import {aws, onprem} from "../../priced.js";
 
 const evidence: Evidence[] = JSON.parse(readFileSync("src/data/evidence.json", "utf8"));

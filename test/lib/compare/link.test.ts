@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {formatComparison, parseComparison} from "../../../src/lib/compare/link.js";
-import {applyLegacyDefaults, VERSION} from "../../../src/lib/scenario/released.js";
+import {applyLegacyDefaults, VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
 import {changedFields} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";

@@ -4,7 +4,7 @@ import {expect, test} from "vitest";
 import {type BillRow, billColumns} from "../../../src/lib/export/bill.js";
 import {orderXlsx} from "../../../src/lib/export/cost-xlsx.js";
 import {billCsv} from "../../../src/lib/export/plan.js";
-import {forecastGrowth} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {column} from "../../../src/lib/text/columns.js";
 import {operations, pricedCatalog} from "../../library.js";

@@ -7,7 +7,7 @@ import {billColumns} from "../../../src/lib/export/bill.js";
 import {orderXlsx, quoteXlsx} from "../../../src/lib/export/cost-xlsx.js";
 import {orderCsv, orderRows} from "../../../src/lib/export/order.js";
 import {addMonths} from "../../../src/lib/growth/dates.js";
-import {forecastGrowth} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";

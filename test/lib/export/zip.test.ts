@@ -1,6 +1,6 @@
 import {strFromU8, unzipSync} from "fflate";
 import {expect, test} from "vitest";
-import {zipFiles} from "../../../src/lib/export/zip.js";
+import {zipFiles} from "../../../src/lib/operations/config/zip.js";
 import {everyFile, fleetContextFor} from "../../fleet-context.js";
 
 const files = everyFile(fleetContextFor({clusters: 300, layout: "sharded", shards: 3}));

@@ -8,7 +8,7 @@ import {
   subtractAnnualAmounts,
   tcoParts
 } from "../../../src/lib/growth/annual-cost.js";
-import {forecastGrowth} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {USD} from "../../../src/lib/text/currency.js";

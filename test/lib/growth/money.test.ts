@@ -9,7 +9,7 @@ import {memoCells} from "../../../src/lib/export/memo.js";
 import {orderCsv} from "../../../src/lib/export/order.js";
 import {billCsv} from "../../../src/lib/export/plan.js";
 import {planText} from "../../../src/lib/export/terminal.js";
-import {forecastGrowth} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";

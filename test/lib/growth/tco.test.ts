@@ -3,7 +3,7 @@ import {describe, expect, test} from "vitest";
 import {type Compared, compareAll, summarizeTotals} from "../../../src/lib/compare/compare.js";
 import {memo, recommendation} from "../../../src/lib/compare/memo.js";
 import {orderCsv} from "../../../src/lib/export/order.js";
-import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
 import {buildCashFlow, type Money, moneyRows, tcoLabel} from "../../../src/lib/growth/money.js";
 import {describeReserveNow} from "../../../src/lib/growth/reserve.js";
 import {plan} from "../../../src/lib/plan/plan.js";

@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
 import {greatCircle} from "../../../src/lib/cost/pricing.js";
+import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {estimateRtt, rttBetween} from "../../../src/lib/layout/latency.js";
-import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog, reference} from "../../library.js";

@@ -5,7 +5,7 @@ import {comparedLayouts, layoutsOf} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {checkScenario} from "../../../src/lib/scenario/file.js";
-import {clusterctlLimit} from "../../../src/lib/sizing/recovery.js";
+import {clusterctlLimit} from "../../../src/lib/sizing/placement/recovery-time.js";
 import {catalog} from "../../library.js";
 import {tries} from "../../tries.js";
 import {placed, regionsNamed} from "./fleets.js";

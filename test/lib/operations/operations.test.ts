@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
-import {stepLists} from "../../../src/lib/operations/operations.js";
-import {planValues} from "../../../src/lib/operations/values.js";
+import {stepLists} from "../../../src/lib/operations/checklists/checklists.js";
+import {planValues} from "../../../src/lib/operations/checklists/values.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";

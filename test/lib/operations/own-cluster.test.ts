@@ -1,12 +1,12 @@
 import {expect, test} from "vitest";
 import {listData, readData} from "../../../src/data/read-data.js";
 import {loadConfigTables} from "../../../src/lib/catalog/load.js";
-import {isKnown} from "../../../src/lib/config/flags.js";
+import {isKnown} from "../../../src/lib/operations/config/flags.js";
+import {readCluster, scenarioOf} from "../../../src/lib/operations/health-check/cluster.js";
+import {resultsOf} from "../../../src/lib/operations/health-check/measurements.js";
 import {judgeCluster} from "../../../src/lib/operations/own-cluster.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {capiVersions} from "../../../src/lib/scenario/fields.js";
-import {readCluster, scenarioOf} from "../../../src/lib/verify/cluster.js";
-import {resultsOf} from "../../../src/lib/verify/measurements.js";
 import {catalog, library, verify} from "../../library.js";
 import {lines, written} from "../../own-cluster.js";
 

@@ -4,7 +4,7 @@ import {join} from "node:path";
 import {expect, test} from "vitest";
 import {operationsPage} from "../../../src/lib/catalog/load.js";
 import {providers} from "../../../src/lib/catalog/vocabulary.js";
-import {providerChecks} from "../../../src/lib/operations/provider-checks.js";
+import {providerChecks} from "../../../src/lib/operations/checklists/provider-checks.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";

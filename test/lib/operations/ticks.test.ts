@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import {ticksKey, ticksOf, ticksText} from "../../../src/lib/operations/operations.js";
+import {ticksKey, ticksOf, ticksText} from "../../../src/lib/operations/checklists/checklists.js";
 
 test("ticksOf(text) reads what ticksText() writes, and nothing else", () => {
   expect(ticksOf(ticksText(new Set(["b", "a"])))).toEqual(new Set(["a", "b"]));

@@ -3,7 +3,7 @@ import {remedyFor} from "../../../src/lib/plan/demand-notices.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
-import {limitVerdict} from "../../../src/lib/sizing/limits.js";
+import {limitVerdict} from "../../../src/lib/sizing/base/limits.js";
 import {catalog} from "../../library.js";
 import {aws} from "../../priced.js";
 

@@ -1,10 +1,10 @@
 import {expect, test} from "vitest";
 import {memo, recommendation} from "../../../src/lib/compare/memo.js";
+import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {answer} from "../../../src/lib/export/compare.js";
 import {lossesOf} from "../../../src/lib/failure/losses.js";
 import {presentSentence} from "../../../src/lib/layout/compare.js";
 import {layoutsOf, rejectionReason} from "../../../src/lib/layout/layouts.js";
-import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
 import {costHeadline, headline, isInfeasible} from "../../../src/lib/plan/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";

@@ -1,9 +1,9 @@
 import {expect, test} from "vitest";
-import {forecastGrowth} from "../../../src/lib/growth/growth.js";
+import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {budgetOf} from "../../../src/lib/risk/budget.js";
+import {pointsOf} from "../../../src/lib/risk/distributions.js";
 import {certainAsData, parametersOf, type UserSpreads} from "../../../src/lib/risk/parameters.js";
-import {pointsOf} from "../../../src/lib/risk/spread.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog, pricedCatalog} from "../../library.js";

@@ -1,11 +1,11 @@
 import {expect, test} from "vitest";
-import type {Formula} from "../../../src/lib/model/formula.js";
-import {figure, numberEvaluator, withEvaluator} from "../../../src/lib/model/value.js";
+import type {Formula} from "../../../src/lib/engine/formula.js";
+import {figure, numberEvaluator, withEvaluator} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {type Drawn, startRun} from "../../../src/lib/risk/columns.js";
+import {type PertSpread, quantilesOfFigure, quantilesOfPrice} from "../../../src/lib/risk/distributions.js";
 import {drawPlans, sampleOf} from "../../../src/lib/risk/draws.js";
 import {type Parameter, parametersOf, uncertainOnes} from "../../../src/lib/risk/parameters.js";
-import {type PertSpread, quantilesOfFigure, quantilesOfPrice} from "../../../src/lib/risk/spread.js";
 import {onprem as priced} from "../../priced.js";
 import {drawnCatalog} from "./drawn-catalog.js";
 import {pertMoments} from "./pert-moments.js";

@@ -1,10 +1,10 @@
 import {expect, test} from "vitest";
 import {fleetAtMonth, resolveGrowthSettings, scenarioAt} from "../../../src/lib/growth/fleet.js";
 import {plan} from "../../../src/lib/plan/plan.js";
+import {pointsOf} from "../../../src/lib/risk/distributions.js";
 import {growthRisk} from "../../../src/lib/risk/growth-risk.js";
 import {certainAsData, parametersOf} from "../../../src/lib/risk/parameters.js";
 import {riskOf} from "../../../src/lib/risk/risk.js";
-import {pointsOf} from "../../../src/lib/risk/spread.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";

@@ -1,4 +1,4 @@
-import type {PertSpread} from "../../../src/lib/risk/spread.js";
+import type {PertSpread} from "../../../src/lib/risk/distributions.js";
 
 /** Mean and standard deviation of a PERT distribution, exactly. */
 export function pertMoments({low, likely, high}: PertSpread): {mean: number; deviation: number} {

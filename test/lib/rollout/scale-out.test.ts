@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
+import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {rollout} from "../../../src/lib/rollout/rollout.js";
 import {closestCurve, scaleOut, tunedSteps} from "../../../src/lib/rollout/scale-out.js";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {levels} from "../../../src/lib/model/estimates.js";
+import {levels} from "../../../src/lib/engine/estimates.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {rollout} from "../../../src/lib/rollout/rollout.js";
 import {verdictOf} from "../../../src/lib/rollout/upgrade.js";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
+import {VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
 import {formatLink, pageParametersOf, parseLink, parseStoredLink} from "../../../src/lib/scenario/link.js";
-import {VERSION} from "../../../src/lib/scenario/released.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";

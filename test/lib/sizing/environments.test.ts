@@ -7,7 +7,7 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
 import {parseField} from "../../../src/lib/scenario/parse.js";
-import {scaleScenario} from "../../../src/lib/sizing/management.js";
+import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog} from "../../library.js";
 import {decidedScenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";

@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
-import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
-import {rungAt} from "../../../src/lib/sizing/guide.js";
+import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
+import {rungAt} from "../../../src/lib/sizing/base/guide.js";
 import {catalog} from "../../library.js";
 
 const rung = (clusters: number, machines = clusters * 10) =>

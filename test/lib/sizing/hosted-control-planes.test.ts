@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {roomNow} from "../../../src/lib/growth/room.js";
+import {roomNow} from "../../../src/lib/growth/headroom/table.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {rollout} from "../../../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";

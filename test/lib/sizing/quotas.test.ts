@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {forecastGrowth} from "../../../src/lib/growth/growth.js";
-import {scheduleActions} from "../../../src/lib/growth/outlook.js";
-import {forecastHeadroom, roomNow} from "../../../src/lib/growth/room.js";
-import {evaluateAsNumbers} from "../../../src/lib/model/value.js";
+import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
+import {scheduleActions} from "../../../src/lib/growth/actions.js";
+import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
+import {forecastHeadroom, roomNow} from "../../../src/lib/growth/headroom/table.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {quotaLines} from "../../../src/lib/plan/open-quotas.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {regionLoads, scaleScenario} from "../../../src/lib/sizing/management.js";
-import {managersIn, quotasOf as quotasFor, quotasOver, quotasText} from "../../../src/lib/sizing/quotas.js";
+import {managersIn, quotasOf as quotasFor, quotasOver, quotasText} from "../../../src/lib/sizing/fleet/quotas.js";
+import {regionLoads, scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog} from "../../library.js";
 
 const quotasOf = (input: ScenarioInput) => plan(input, catalog).quotas;

@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {election, heartbeat, withWindows} from "../../../src/lib/sizing/targets.js";
+import {election, heartbeat, withWindows} from "../../../src/lib/sizing/demand/targets.js";
 import {catalog} from "../../library.js";
 
 test("withWindows(query) has four samples in each window, and leaves those that have them", () => {

@@ -2,12 +2,12 @@ import {mkdtempSync, rmSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {afterAll, expect, test} from "vitest";
-import {filesFor} from "../../../src/lib/config/files.js";
+import {filesFor} from "../../../src/lib/operations/config/files.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {fleetContextFor} from "../../fleet-context.js";
 import {catalog} from "../../library.js";
-import {fleetFolder} from "../config/stand-ins.js";
+import {fleetFolder} from "../operations/config/stand-ins.js";
 
 const parent = mkdtempSync(join(tmpdir(), "headroom-watchers-"));
 afterAll(() => rmSync(parent, {recursive: true, force: true}));

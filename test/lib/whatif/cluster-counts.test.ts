@@ -2,7 +2,7 @@ import fc from "fast-check";
 import {expect, test} from "vitest";
 import {parseClasses} from "../../../src/lib/scenario/parse.js";
 import {completeScenario, scenarioProblem} from "../../../src/lib/scenario/scenario.js";
-import {scaleScenario} from "../../../src/lib/sizing/management.js";
+import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog} from "../../library.js";
 import {classes} from "../../scenarios.js";
 import {tries} from "../../tries.js";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {levels} from "../../../src/lib/model/estimates.js";
-import type {Evaluated} from "../../../src/lib/model/value.js";
+import {levels} from "../../../src/lib/engine/estimates.js";
+import type {Evaluated} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {WorkloadInput} from "../../../src/lib/workload/fields.js";
 import type {WorkloadFigure} from "../../../src/lib/workload/figures.js";

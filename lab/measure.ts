@@ -1,0 +1,82 @@
+// Loads etcd, Prometheus or Cluster API on this machine and writes what they take to data/measurements: `npm run measure`.
+
+import {spawnSync} from "node:child_process";
+import {writeFileSync} from "node:fs";
+import {tmpdir} from "node:os";
+import {csvFormat} from "d3";
+import {textTable} from "../src/lib/text/format.js";
+import {measureCapi} from "./capi-load.js";
+import {capiOptions} from "./capi-options.js";
+import {type EtcdFigures, measureEtcd} from "./etcd-load.js";
+import {inWorkspace, type Workspace} from "./processes.js";
+import {measurePrometheus, type PrometheusFigures} from "./prometheus-load.js";
+import {describeMachine, versionOf} from "./readings.js";
+
+const usage = `npm run measure -- etcd | prometheus
+npm run measure -- capi [--clusters 10,25,50] [--workers 2,10] [--minutes 3] [--served-versions 2] [--memory GiB] [--out folder]
+npm run measure -- capi --copies 250,500,1000 [--workers 5] [--replace percent] [--flags default | planned] [as above]`;
+const MINUTES = 20;
+
+const [subject, ...flags] = process.argv.slice(2);
+try {
+  if (subject === "capi") await measureCapi(capiOptions(flags), reportWithTime);
+  else if (subject === "etcd") await measure("etcd", "etcd-server", measureEtcd, etcdRatios);
+  else if (subject === "prometheus") await measure("prometheus", "prometheus", measurePrometheus, prometheusRatios);
+  else throw new Error(usage);
+} catch (error) {
+  console.error(error instanceof Error ? error.message : error);
+  process.exitCode = 1;
+}
+
+/** A line with the time, for runs that take an hour. */
+function reportWithTime(line: string): void {
+  console.log(`${new Date().toTimeString().slice(0, 8)} ${line}`);
+}
+
+type Row = Readonly<Record<string, string | number>> & {readonly id: string};
+
+/** Loads an installed program, writes its table below data/measurements anew, and prints it with what follows from it. */
+async function measure<T extends Row>(
+  program: string,
+  debianPackage: string,
+  load: (workspace: Workspace, report: (line: string) => void) => Promise<T[]>,
+  ratios: (row: T) => Record<string, number>
+): Promise<void> {
+  const isMissing = spawnSync(program, ["--version"]).error !== undefined;
+  if (isMissing) throw new Error(`${program} is missing: apt-get install ${debianPackage} (as root, on Debian)`);
+  const rows = await inWorkspace(MINUTES, (workspace) => load(workspace, console.log));
+  const from = {
+    date: new Date().toISOString().slice(0, 10),
+    version: versionOf(program),
+    machine: describeMachine(tmpdir()),
+    source: "headroom-measured",
+    section: `npm run measure -- ${program}`,
+    kind: "measured"
+  };
+  writeFileSync(`data/measurements/${program}-load.csv`, `${csvFormat(rows.map((row) => ({...row, ...from})))}\n`);
+  const lines = rows.flatMap(({id, ...row}) => [
+    ...Object.entries(row).map(([column, value]) => [id, column, String(value)]),
+    ...Object.entries(ratios({id, ...row} as T)).map(([ratio, value]) => [id, ratio, value.toFixed(3)])
+  ]);
+  console.log(textTable([["step", "figure", "value"], ...lines]));
+}
+
+/** What the model's factors are held against: all follow from the columns, so the table does not store them. */
+function etcdRatios(row: EtcdFigures): Record<string, number> {
+  return {
+    "in use / values": row.loadedInUseMB / row.valueMB,
+    "database / in use, after waves": row.compactedMB / row.compactedInUseMB,
+    "database / values, after waves": row.compactedMB / row.valueMB,
+    "database / values, after defrag": row.defragmentedMB / row.valueMB
+  };
+}
+
+function prometheusRatios(row: PrometheusFigures): Record<string, number> {
+  return {
+    "bytes RAM / series": ((row.rssMiB - row.idleMiB) * 2 ** 20) / row.series,
+    "bytes chunks / sample": (row.blockChunksMB * 1e6) / row.blockSamples,
+    "bytes index / series": (row.blockIndexMB * 1e6) / row.series,
+    "bytes block / sample": ((row.blockChunksMB + row.blockIndexMB) * 1e6) / row.blockSamples,
+    "bytes WAL / sample": (row.walMB * 1e6) / row.samples
+  };
+}

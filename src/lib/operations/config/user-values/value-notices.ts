@@ -1,0 +1,87 @@
+// Tells the user which of their values an update keeps, and which values the plan still needs.
+
+import {formatList} from "../../../text/format.js";
+import type {ConfigNotice} from "../notices.js";
+import type {ShellVariable} from "../setup.js";
+import type {AddressSetting} from "./addresses.js";
+import type {Assignment} from "./assignments.js";
+import {VALUES_FILE} from "./values-file.js";
+
+const uniqueNames = (items: readonly {readonly name: string}[]): string[] => [...new Set(items.map(({name}) => name))];
+
+export function reportMigration(
+  edits: readonly Assignment[],
+  addressNames: readonly string[],
+  variables: readonly ShellVariable[]
+): ConfigNotice[] {
+  const names = [...uniqueNames(edits), ...addressNames];
+  const secrets = uniqueNames(
+    edits.filter(
+      ({name, value}) => !value.startsWith("$") && variables.some((one) => one.name === name && one.isSecret)
+    )
+  );
+
+  const notices: ConfigNotice[] = [];
+  if (names.length) {
+    const message = `Your values for ${formatList(names)} were copied to the new file ${VALUES_FILE}. Edit them there from now on.`;
+    notices.push({level: "note", code: "values-migrated", message});
+  }
+  if (secrets.length) {
+    const message = `Do not commit ${VALUES_FILE}: it contains ${formatList(secrets)}. Export secrets in your shell instead.`;
+    notices.push({level: "warning", code: "values-secret", message});
+  }
+  return notices;
+}
+
+export function reportEdits(edits: readonly Assignment[]): ConfigNotice[] {
+  if (!edits.length) return [];
+  const message = `Your values for ${formatList(uniqueNames(edits))} were preserved in variables.sh. Move them to ${VALUES_FILE}.`;
+  return [{level: "note", code: "values-misplaced", message}];
+}
+
+/** Reports required variables that have no entry. An empty entry is fine: its value can come from the environment. */
+export function reportMissingVariables(
+  variables: readonly ShellVariable[],
+  values: readonly Assignment[]
+): ConfigNotice[] {
+  const missing = variables.filter(
+    ({name, isRequired, defaultValue}) => isRequired && !defaultValue && !values.some((value) => value.name === name)
+  );
+  if (!missing.length) return [];
+
+  const names = formatList(missing.map(({name, isSecret}) => (isSecret ? `${name} (secret)` : name)));
+  const message = `This plan needs ${names}. Set each value in ${VALUES_FILE}, or export it in your shell. variables.sh describes each variable.`;
+  return [{level: "warning", code: "values-missing", message}];
+}
+
+/** Reports addresses that values.sh has no entry for. An empty entry is fine: some addresses exist only after setup. */
+export function reportMissingAddresses(
+  settings: readonly AddressSetting[],
+  addresses: ReadonlyMap<string, readonly string[]>,
+  values: readonly Assignment[]
+): ConfigNotice[] {
+  const missing = settings.filter(({name}) => !addresses.has(name) && !values.some((value) => value.name === name));
+  return missing.map(({name, description, example}) => ({
+    level: "warning",
+    code: "address-missing",
+    message: `${description}: set ${name} in ${VALUES_FILE}, then rerun this command with --force. Example: ${name}='${example}'`
+  }));
+}
+
+export function reportAddressCounts(
+  settings: readonly AddressSetting[],
+  addresses: ReadonlyMap<string, readonly string[]>
+): ConfigNotice[] {
+  return settings.flatMap(({name, count}): ConfigNotice[] => {
+    const given = addresses.get(name)?.length ?? count;
+    if (given === count) return [];
+    const addressCount = `${given} ${given === 1 ? "address" : "addresses"}`;
+    const message = `${name} lists ${addressCount}, but this plan needs ${count}. Update it in ${VALUES_FILE}.`;
+    return [{level: "warning", code: "address-count", message}];
+  });
+}
+
+export function reportKeptFile(path: string): ConfigNotice {
+  const message = `${path} was not overwritten because you edited it. To regenerate it, delete it and rerun with --force.`;
+  return {level: "note", code: "file-kept", message};
+}

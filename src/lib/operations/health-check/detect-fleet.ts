@@ -1,0 +1,93 @@
+/** Detects a fleet's infrastructure provider and MachinePools from a snapshot of its management cluster. */
+
+import {greatest, sum} from "d3-array";
+import {fields, type Scenario, type ScenarioInput} from "../../scenario/fields.js";
+
+/** Object counts by resource type, such as "machines.cluster.x-k8s.io". */
+type ObjectCounts = ReadonlyMap<string, number>;
+
+/** The MachinePools of a management cluster. */
+export interface MachinePools {
+  readonly count: number;
+  /** The sum of their replicas, or `undefined` if the snapshot does not record it. */
+  readonly replicas: number | undefined;
+}
+
+export interface FleetCounts {
+  readonly objects: ObjectCounts;
+  readonly pools: MachinePools;
+  /** The replicas of all KubeadmControlPlanes, or `undefined` if the snapshot lists none. */
+  readonly controlPlaneMachines: number | undefined;
+}
+
+const CORE_GROUP = "cluster.x-k8s.io";
+const INFRASTRUCTURE_GROUP = `infrastructure.${CORE_GROUP}`;
+
+/**
+ * Returns the resource types that identify the provider, with their counts; the most numerous type decides. Infrastructure
+ * Machines are the best evidence. Without them, a single installed controller decides, and then pools.
+ *
+ * @param controllers the Cluster API labels of the installed controllers, such as "infrastructure-aws"
+ */
+export function findProviderTypes(objects: ObjectCounts, controllers: readonly string[]): [string, number][] {
+  const machines = infrastructureTypes(objects, "machines");
+  if (machines.some(([, count]) => count > 0)) return machines;
+
+  const installed = [...new Set(controllers)].flatMap((label): [string, number][] => {
+    const [, name] = /^infrastructure-(.+)/.exec(label) ?? [];
+    return name ? [[`${name.replace(/\W/g, "")}machines.${INFRASTRUCTURE_GROUP}`, 0]] : [];
+  });
+  if (installed.length === 1) return installed;
+
+  const pools = infrastructureTypes(objects, "machinepools").filter(([, count]) => count > 0);
+  if (pools.length) return pools;
+
+  // Older snapshots also list the types that have no objects.
+  return installed.length ? installed : machines;
+}
+
+/**
+ * Returns the fleet with its MachinePools. A plan has one kind of worker group, so the more numerous kind stands for all.
+ * `machines` is left out if some workers were not counted, because pools need not have a Machine for each worker.
+ */
+export function withMachinePools(fleet: ScenarioInput, counts: FleetCounts): ScenarioInput {
+  const {objects, pools} = counts;
+  const {clusters} = fleet;
+  if (!clusters || !pools.count) return fleet;
+
+  const deployments = objects.get(`machinedeployments.${CORE_GROUP}`) ?? 0;
+  const groupsPerCluster = Math.max(1, Math.round((pools.count + deployments) / clusters));
+  const hasMachines = poolsHaveMachines(counts, clusters, deployments);
+  const machineObjects = objects.get(`machines.${CORE_GROUP}`) ?? 0;
+  const machines = hasMachines ? machineObjects : machineObjects + (pools.replicas ?? Number.NaN);
+  const isCounted = machines >= clusters && machines <= fields.machines.max;
+
+  const {machines: _, ...rest} = fleet;
+  return {
+    ...rest,
+    ...(isCounted && {machines}),
+    machineDeployments: Math.min(groupsPerCluster, fields.machineDeployments.max),
+    ...(pools.count >= deployments && {workersIn: poolKind(objects, hasMachines)})
+  };
+}
+
+function poolKind(objects: ObjectCounts, hasMachines: boolean): Scenario["workersIn"] {
+  const [type = ""] = greatest(infrastructureTypes(objects, "machinepools"), ([, count]) => count) ?? [];
+  if (type.includes("managedmachinepools")) return "managed-pools";
+  return hasMachines ? "pool-machines" : "machine-pools";
+}
+
+/** Azure and Oracle have a resource type for the machines of a pool. On AWS they show only as a surplus of Machines. */
+function poolsHaveMachines(counts: FleetCounts, clusters: number, deployments: number): boolean {
+  const {objects, controlPlaneMachines} = counts;
+  if (sum(infrastructureTypes(objects, "machinepoolmachines"), ([, count]) => count) > 0) return true;
+  if (deployments > 0) return false;
+
+  // A rolling upgrade adds one control plane machine to a cluster.
+  const mostControlPlaneMachines = (controlPlaneMachines ?? fields.controlPlaneMachines.max * clusters) + clusters;
+  return (objects.get(`machines.${CORE_GROUP}`) ?? 0) > mostControlPlaneMachines;
+}
+
+function infrastructureTypes(objects: ObjectCounts, suffix: string): [string, number][] {
+  return [...objects].filter(([type]) => type.endsWith(`${suffix}.${INFRASTRUCTURE_GROUP}`));
+}

@@ -1,0 +1,14 @@
+import {setTimeout as sleep} from "node:timers/promises";
+import {expect, test} from "vitest";
+import {boundMemory, inWorkspace} from "../../../lab/processes.js";
+
+const within = (gib: number) =>
+  inWorkspace(1, (workspace) => {
+    boundMemory(workspace, () => [process.pid], gib);
+    return sleep(1_500, "done", {signal: workspace.signal});
+  });
+
+test("boundMemory(workspace, pids, GiB) ends what runs in a workspace above the bound, and nothing below it", async () => {
+  await expect(within(0.01)).rejects.toThrow(/^stopped: the programs took [\d.]+ GiB/);
+  await expect(within(100)).resolves.toBe("done");
+});

@@ -1,0 +1,7 @@
+import {recoveryTests} from "../../../etcd-recovery.js";
+
+recoveryTests("v3.4", false, async () => ({
+  etcd: "/usr/bin/etcd",
+  etcdctl: "/usr/bin/etcdctl",
+  restores: "/usr/bin/etcdctl"
+}));

@@ -1,0 +1,156 @@
+import {spawnSync} from "node:child_process";
+import {appendFileSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync} from "node:fs";
+import {join, resolve} from "node:path";
+import {filesFor} from "../../../../src/lib/operations/config/files.js";
+import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
+import {writeFiles} from "../../../../src/system/write-files.js";
+import {fleetContextFor} from "../../../fleet-context.js";
+
+/** A cluster is a folder with a file for what it has, and its kubeconfig names it. */
+const START = `#!/usr/bin/env bash
+set -euo pipefail
+config=\${KUBECONFIG:-}
+if [[ \${1:-} == --kubeconfig ]]; then config=$2; shift 2; fi
+cluster=first
+if [[ -n $config ]]; then read -r cluster <"$config"; fi
+state=$STATE/$cluster
+[[ -d $state ]] || mkdir "$state"
+echo "$cluster: \${0##*/} $*" >>"$STATE/calls"
+refuse() { echo "\${0##*/}: $*" >&2; exit 1; }
+show() { if [[ -e $state/$1 ]]; then cat "$state/$1"; fi; }
+`;
+
+const FINDS_IMAGE = 'grep -qx no-image "$CLOUD" || echo image';
+
+/** Each refuses what it does not know, and what the real one refuses in the state that the cluster is in. */
+const programs = {
+  kubectl: `case "$*" in
+  *"metadata.name=ipam-controller-manager"*) echo metal3-ipam-system ;;
+  "get deployments --all-namespaces"*) show images ;;
+  *"create role"*|*"create configmap"*) ;;
+  "get deployments --selector"*) show "labelled-\${4##*=}" ;;
+  *"set resources deployment/"*) ;;
+  "get storageclasses"*) show default-class ;;
+  "get namespace kube-system"*) echo "$cluster" ;;
+  "get providers.clusterctl"*) show providers ;;
+  "get --raw /.well-known/openid-configuration") echo "{\\"issuer\\":\\"$(show issuer)\\"}" ;;
+  "get --raw /openid/v1/jwks") echo '{"keys":[]}' ;;
+  "get services --all-namespaces"*) show addresses ;;
+  *"wait service headroom-probe"*) [[ ! -e $state/no-load-balancer ]] ;;
+  *"create service loadbalancer"*|*"delete service headroom-probe"*) ;;
+  "get customresourcedefinitions"*|*"wait deployment baremetal"*) [[ -e $state/host-operator ]] ;;
+  "get clusters.cluster.x-k8s.io --all-namespaces"*) show clusters | cut -d ' ' -f 1 ;;
+  *"get clusters.cluster.x-k8s.io -o name") show clusters | sed -n "s|^$2 |cluster.cluster.x-k8s.io/|p" ;;
+  "get nodes --selector"*) show machines ;;
+  "wait csidriver/"*|"get csidriver/"*) [[ -e $state/driver ]] ;;
+  *"--selector metrics=central -o name") show clusters | sed -n "s|^$2 |cluster.cluster.x-k8s.io/|p" ;;
+  *"--ignore-not-found -o name"|*"get issuer metrics-writers"|*" label --overwrite "*) ;;
+  *"get cluster.cluster.x-k8s.io/"*) show clusters | grep -qx "$2 \${4#*/}" ;;
+  *"get clusterresourceset"*) exit 1 ;;
+  *"get machines.cluster"*) show clusters ;;
+  *"get baremetalhosts"*) show "hosts-$2" ;;
+  *"get secret etcd-snapshot") exit 1 ;;
+  *"get deployment "*) [[ -e $state/providers ]] || refuse "no such Deployment"; if [[ $* == *.name* ]]; then echo manager; fi ;;
+  *"patch deployment"*|*"rollout status"*|*"set env"*|*" wait "*|"create namespace"*|kustomize*) ;;
+  *"create secret tls"*) [[ -s \${7#*=} && -s \${8#*=} ]] || refuse "no certificate or no key" ;;
+  *"create secret generic"*/dev/stdin*) cat ;;
+  *"create secret generic"*|*"get secret metrics-of-"*) ;;
+  *"get service remote-write"*) echo 10.0.0.9 ;;
+  *apply*"-f -"*) sed -n 's/^made //p' >"$state/new"; if ! grep -qsxFf "$state/new" "$state/clusters"; then cat "$state/new" >>"$state/clusters"; fi ;;
+  "wait deployments"*) ;;
+  apply*) while [[ $1 != -[fk] ]]; do shift; done; [[ -e $2 || $2 == https://* ]] || refuse "no file $2" ;;
+  *) refuse "unknown: $*" ;;
+esac`,
+  clusterctl: `case "$*" in
+  init*) shift 2
+    while (($#)); do
+      kind=$(sed 's/--core/Core/; s/--control-plane/ControlPlane/; s/--bootstrap/Bootstrap/; s/--infrastructure/Infrastructure/; s/--addon/Addon/; s/--ipam/IPAM/' <<<"$1")
+      if grep -qsx "\${kind}Provider \${2%%:*}" "$state/providers"; then refuse "$2 is installed already"; fi
+      echo "\${AWS_B64ENCODED_CREDENTIALS:-}" >"$state/credentials"
+      echo "\${kind}Provider \${2%%:*}" >>"$state/providers"
+      shift 2
+    done ;;
+  "generate provider"*) [[ $4 != *:* || $4 =~ :v[0-9]+\\.[0-9]+\\.[0-9]+$ ]] || refuse "no release $4"; touch "$6" ;;
+  *--list-variables|"generate cluster name-of-cluster"*) ;;
+  "generate yaml --from"*) [[ -e $4 ]] || refuse "no file $4" ;;
+  "generate cluster"*) [[ $4 != --from || -e $5 ]] || refuse "no file $5"; echo "made \${*: -1} $3" ;;
+  *"get kubeconfig"*) grep -qx "$2 $5" "$state/clusters"; echo "$5" ;;
+  "move --namespace "*" --to-kubeconfig "*) read -r target <"$5"
+    [[ $target != "$cluster" ]] || refuse "would delete what it has moved"
+    [[ -e $STATE/$target/providers ]] || refuse "provider cluster-api not found in the target cluster"
+    grep "^$3 " "$state/clusters" >>"$STATE/$target/clusters" || true
+    sed -i "/^$3 /d" "$state/clusters" ;;
+  *) refuse "unknown: $*" ;;
+esac`,
+  helm: `case $1 in
+  status) [[ -e $state/release-$2 ]] ;;
+  upgrade) image=\${4/kube-prometheus-stack/prometheus-operator}; image=\${image/argo-cd/argocd}
+    if [[ ! -e $state/release-$3 ]] && grep -qs "/$image:" "$state/images"; then refuse "exists and cannot be imported"; fi
+    touch "$state/release-$3"; echo "example.com/$image:1" >>"$state/images" ;;
+  *) refuse "unknown: $*" ;;
+esac`,
+  ...Object.fromEntries(["az", "curl"].map((name) => [name, `exec ${resolve("test/cluster/outside", name)} "$@"`])),
+  nkp: `[[ $* == "create cluster nutanix "* ]] || refuse "unknown: $*"
+if [[ $* == *--self-managed ]]; then echo "$5" >"$5.conf"; fi`,
+  ...Object.fromEntries(["aws", "govc", "openstack"].map((name) => [name, FINDS_IMAGE])),
+  gcloud: `case "$*" in
+  "compute images list"*) ${FINDS_IMAGE} ;;
+  *"pools create"*) echo "pools/$4" >"$state/pool" ;;
+  *"pools describe"*) cat "$state/pool" ;;
+  *"providers update-oidc"*|*add-iam-policy-binding*) ;;
+  *) refuse "unknown: $*" ;;
+esac`,
+  clusterawsadm: "echo keys",
+  envsubst: "cat"
+};
+
+const forms: Readonly<Record<string, string>> = {
+  AZURE_IMAGE_ID: "/subscriptions/id/images/node",
+  IMAGE_URL: "http://images.example.com/node.qcow2",
+  SSH_PUBLIC_KEY_FILE: "variables.sh"
+};
+
+/** The files of a fleet in a folder below `parent`, with what variables.sh demands filled in, and programs that stand in. */
+export function fleetFolder(parent: string, input: ScenarioInput, wanted: readonly string[] = []) {
+  const root = mkdtempSync(join(parent, "fleet-"));
+  const [folder, state, bin] = [join(root, "fleet"), join(root, "state"), join(root, "bin")];
+  const files = filesFor(fleetContextFor(input), wanted);
+  writeFiles(folder, files);
+  for (const one of [state, bin]) mkdirSync(one);
+  for (const [name, text] of Object.entries(programs))
+    writeFileSync(join(bin, name), `${START}${text}\n`, {mode: 0o755});
+  const cloud = join(state, "cloud");
+  for (const file of [join(state, "calls"), cloud]) writeFileSync(file, "");
+  const variables = files.find(({path}) => path === "variables.sh")?.text ?? "";
+  const names = /^needed_here=\((.*)\)$/m.exec(variables)?.[1]?.split(" ") ?? [];
+  const filled = Object.fromEntries(
+    names.flatMap((name) => (variables.includes(`{${name}:-}`) ? [[name, forms[name] ?? name.toLowerCase()]] : []))
+  );
+  return {
+    folder,
+    /** Gives a cluster what a file of that name stands for. */
+    give(what: string, text = "true", cluster = "first") {
+      mkdirSync(join(state, cluster), {recursive: true});
+      writeFileSync(join(state, cluster, what), `${text}\n`);
+    },
+    /** What the cloud has or lacks, a line for each thing. */
+    cloud: () => readFileSync(cloud, "utf8"),
+    giveCloud: (what: string) => appendFileSync(cloud, `${what}\n`),
+    has: (what: string, cluster = "first") => readFileSync(join(state, cluster, what), "utf8"),
+    calls: (pattern = /./) =>
+      readFileSync(join(state, "calls"), "utf8")
+        .split("\n")
+        .filter((call) => pattern.test(call)),
+    run(command: string, more: Readonly<Record<string, string>> = {}) {
+      const env = {
+        PATH: `${bin}:${process.env.PATH}`,
+        STATE: state,
+        CLOUD: cloud,
+        GCP_SERVICE_ACCOUNT: "capg@example.com",
+        ...filled,
+        ...more
+      };
+      return spawnSync("bash", ["--norc", "-c", command], {cwd: folder, env, encoding: "utf8"});
+    }
+  };
+}

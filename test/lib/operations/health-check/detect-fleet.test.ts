@@ -1,0 +1,97 @@
+import {readFileSync} from "node:fs";
+import {describe, expect, test} from "vitest";
+import {readCluster, scenarioOf} from "../../../../src/lib/operations/health-check/cluster.js";
+import {commandLine} from "../../../cli-files.js";
+import {catalog, verify} from "../../../library.js";
+import {written} from "../../../own-cluster.js";
+
+const fixture = (name: string) => readFileSync(`test/fixtures/snapshots/${name}.txt`, "utf8");
+const snapshot = (...lines: string[]) => written(["headroom-cluster 1", core("clusters", 40), ...lines]);
+const detect = (text: string) => scenarioOf(readCluster(text), verify().queries, catalog);
+const controller = (name: string) => `manager infrastructure-${name} v0.0.1 1`;
+const core = (type: string, count: number) => `objects ${type}.cluster.x-k8s.io ${count}`;
+const infrastructure = (type: string, count: number) => core(`${type}.infrastructure`, count);
+
+async function report(text: string, flags = "") {
+  return JSON.parse((await commandLine(`verify --cluster s.txt --format json ${flags}`, {"s.txt": text})).output);
+}
+
+describe("the provider of a snapshot", () => {
+  test.each(["eks-managed-pools", "eks-managed-pools-5a499108"])("is AWS for %s", (name) => {
+    expect(detect(fixture(name))).toMatchObject({provider: "aws", providerVersion: "v2.11"});
+  });
+
+  test.each([
+    ["vsphere", "vsphere"],
+    ["in-memory", "in-memory"],
+    ["kubevirt", "other"]
+  ])("comes from the controller infrastructure-%s if there are no Machines", (name, provider) => {
+    expect(detect(snapshot(controller(name))).provider).toBe(provider);
+  });
+
+  test.each([
+    ["azureasomanagedmachinepools", "azure"],
+    ["gcpmanagedmachinepools", "gcp"],
+    ["awsmachinepools", "aws"]
+  ])("comes from %s if several controllers are installed", (type, provider) => {
+    const controllers = ["vsphere", "aws", "azure", "gcp"].map(controller);
+    expect(detect(snapshot(...controllers, infrastructure(type, 40))).provider).toBe(provider);
+  });
+
+  test("comes from the Machines before the controllers", () => {
+    expect(detect(snapshot(controller("aws"), infrastructure("vspheremachines", 200))).provider).toBe("vsphere");
+  });
+
+  test("is reported as assumed if nothing identifies it", async () => {
+    const text = snapshot(core("machines", 400));
+    expect((await report(text)).assumptions).toEqual([expect.stringMatching(/provider.*Nutanix/)]);
+    expect((await report(text, "--provider aws")).assumptions).toEqual([]);
+    expect((await commandLine("plan --cluster s.txt", {"s.txt": text})).said.join()).toMatch(/provider.*Nutanix/);
+  });
+});
+
+describe("the MachinePools of a snapshot", () => {
+  const pools = [controller("aws"), core("machinepools", 80), infrastructure("awsmachinepools", 80)];
+  const controlPlanes = "control-planes 40 3";
+
+  test("are planned as managed pools on EKS", () => {
+    const expected = {clusters: 40, workersIn: "managed-pools", machineDeployments: 2, controlPlaneMachines: 0};
+    expect(detect(fixture("eks-managed-pools"))).toMatchObject(expected);
+  });
+
+  test("add their replicas to the control plane Machines", () => {
+    const fleet = detect(snapshot(...pools, controlPlanes, core("machines", 120), "pools 50 4", "pools 30 10"));
+    expect(fleet).toMatchObject({workersIn: "machine-pools", machines: 120 + 50 * 4 + 30 * 10});
+  });
+
+  test("are not counted twice if each worker has a Machine", () => {
+    const fleet = detect(snapshot(...pools, controlPlanes, core("machines", 520), "pools 80 5"));
+    expect(fleet).toMatchObject({workersIn: "pool-machines", machines: 520});
+  });
+
+  test("leave the machine count unknown without their replicas", () => {
+    expect(detect(snapshot(...pools, controlPlanes, core("machines", 120)))).not.toHaveProperty("machines");
+  });
+
+  test("never make an assumed machine count look measured", async () => {
+    const {assumptions, cluster, prometheus, scenario} = await report(fixture("eks-managed-pools"));
+    expect(assumptions).toEqual([expect.stringMatching(/800 is assumed/)]);
+    expect(cluster.room.map(({used}: {used: number}) => used)).not.toContain(800);
+    expect(prometheus.demand.map(({id}: {id: string}) => id)).not.toContain("machines");
+    expect(scenario).toMatchObject({provider: "aws", workersIn: "managed-pools"});
+    expect(scenario).not.toHaveProperty("machines");
+  });
+
+  test("are reported if the fleet also has MachineDeployments", async () => {
+    const text = snapshot(
+      ...pools,
+      controlPlanes,
+      core("machinedeployments", 120),
+      core("machines", 900),
+      "pools 80 5"
+    );
+    const {assumptions, scenario} = await report(text);
+    expect(assumptions).toEqual([expect.stringMatching(/80 MachinePools and 120 MachineDeployments/)]);
+    expect(scenario).toMatchObject({machines: 900 + 80 * 5, machineDeployments: (80 + 120) / 40});
+  });
+});

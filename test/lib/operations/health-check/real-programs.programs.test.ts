@@ -1,0 +1,187 @@
+import {execFile, execFileSync, spawnSync} from "node:child_process";
+import {once} from "node:events";
+import {readFileSync, writeFileSync} from "node:fs";
+import {createServer} from "node:http";
+import type {AddressInfo} from "node:net";
+import {join} from "node:path";
+import {setTimeout as sleep} from "node:timers/promises";
+import {promisify} from "node:util";
+import {expect, onTestFinished, test} from "vitest";
+import {freePort, inWorkspace, startServer, type Workspace} from "../../../../lab/processes.js";
+import {measuredAgainst} from "../../../../src/lib/operations/health-check/compare.js";
+import {checkFio, fioCommand, p99Of, readFio} from "../../../../src/lib/operations/health-check/fio.js";
+import {promqlScript, readPrometheus} from "../../../../src/lib/operations/health-check/prometheus.js";
+import {asInputs} from "../../../../src/lib/operations/health-check/verdict.js";
+import {plan} from "../../../../src/lib/plan/plan.js";
+import {catalog, verify} from "../../../library.js";
+import {folderOfFile} from "../../../temporary.js";
+import {metricsPage} from "./metrics-page.js";
+
+const {queries, fioOptions} = verify();
+const fleet = plan({clusters: 300}, catalog);
+
+const folder = folderOfFile();
+
+test("a real fio runs the command, and its JSON is read and checked", () => {
+  const small = {
+    directory: folder,
+    output: join(folder, "fio.json"),
+    "etcd-wal/size": "1m",
+    "concurrent/size": "8m",
+    "concurrent/runtime": "1"
+  };
+  const {command} = fioCommand(fioOptions, small);
+  execFileSync("bash", ["-c", command], {stdio: "ignore"});
+  const results = readFio(readFileSync(small.output, "utf8"));
+  const [{wal: [wal] = [], concurrent = undefined, leftOut = undefined} = {}] = results;
+  if (!wal) throw new Error("no job");
+  expect([results.length, wal.name, concurrent?.name, leftOut]).toEqual([1, "etcd-wal", "concurrent", []]);
+  expect(wal.writes).toBe(455); // whole writes of 2,300 bytes in 1 MiB
+  expect(wal.percentiles.map(({percent}) => percent)).toEqual(expect.arrayContaining([50, 90, 95, 99, 99.9, 99.99]));
+  expect(p99Of(wal)).toBeGreaterThan(0);
+  expect(checkFio(results, fleet, verify()).rows.every(({status}) => status !== "not measured")).toBe(true);
+});
+
+test("what S001's fio command writes is refused with what to do instead", () => {
+  const output = join(folder, "randrw.json");
+  const options = ["--name=etcd-test", "--rw=randrw", "--bs=4k", "--size=1m", `--directory=${folder}`];
+  execFileSync("fio", [...options, "--output-format=json", `--output=${output}`], {stdio: "ignore"});
+  expect(() => readFio(readFileSync(output, "utf8"))).toThrowErrorMatchingInlineSnapshot(
+    `[Error: job etcd-test includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1]`
+  );
+});
+
+test("the script that asks Prometheus is one that bash and shellcheck accept", () => {
+  const script = join(folder, "headroom-promql.sh");
+  writeFileSync(script, promqlScript(fleet, verify(), catalog));
+  expect(spawnSync("bash", ["-n", script], {encoding: "utf8"}).stderr).toBe("");
+  expect(spawnSync("shellcheck", [script], {encoding: "utf8"}).stdout).toBe("");
+});
+
+test("a Prometheus that does not answer is said in every answer", async () => {
+  const server = createServer((request) => request.socket.destroy()).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const [answers] = await ask(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  expect(answers?.size).toBe(queries.length);
+  for (const answer of answers?.values() ?? [])
+    expect(answer).toEqual({error: "Prometheus error: Prometheus did not respond"});
+}, 120_000);
+
+test("a real Prometheus answers every query, and its answers are held against a plan", async () => {
+  await inWorkspace(2, async (workspace) => {
+    const answers = await ask(await prometheus(workspace), "a token");
+    expect(answers.map(({size}) => size)).toEqual([queries.length]);
+    for (const [id, answer] of answers[0] ?? []) expect([id, "error" in answer && answer.error]).toEqual([id, false]);
+    const measured = measuredAgainst(fleet, answers, {...verify(), catalog});
+    const valueFor = (id: string) => measured.values.find(({query}) => query.id === id)?.value;
+    expect(exact.map((id) => `${id} ${valueFor(id)}`)).toMatchInlineSnapshot(`
+      [
+        "clusters 12",
+        "machines 240",
+        "objects 920",
+        "capi-resources 570",
+        "custom-resources 610",
+        "largest-type 240",
+        "namespaces 30",
+        "etcd-size 210",
+        "etcd-quota 8",
+        "etcd-quota-share 2.444721758365631",
+        "queue-depth 7",
+        "controller-memory 1",
+        "in-flight 6",
+      ]
+    `);
+    expect(valueFor("fsync-p99")).toBeCloseTo(3.6, 0);
+    expect(
+      measured.values
+        .filter(({query, value}) => value === null && !["retention", "leader-changes"].includes(query.id))
+        .map(({query, problem}) => `${query.id}: ${problem}`)
+    ).toMatchInlineSnapshot(`
+      [
+        "etcd-rtt: no data: no scrape target exposes this metric",
+        "etcd-memory: no data: no scrape target exposes this metric",
+        "api-cpu: no data: no scrape target exposes this metric",
+        "api-read-p99: no data: no scrape target exposes this metric",
+        "api-list-p99: NaN: no activity in the query window",
+        "prometheus-memory: no data: no scrape target exposes this metric",
+        "prometheus-cpu: no data: no scrape target exposes this metric",
+        "series-per-cluster: no data: no scrape target exposes this metric",
+      ]
+    `);
+    expect(measured.reconcilers.map(({label, measured}) => [label, (measured ?? 0) > 0])).toEqual([
+      ["Reconcile rate (topology/cluster)", true],
+      ["Reconcile rate (machine)", true]
+    ]);
+    expect(asInputs(measured.values, fleet, {clusters: 300})).toMatchObject({
+      clusters: 12,
+      machines: 240,
+      machineDeployments: 2,
+      controlPlaneMachines: 3,
+      provider: "nutanix"
+    });
+  });
+}, 120_000);
+
+/** Values that do not hang on how long Prometheus has been running. */
+const exact = [
+  "clusters",
+  "machines",
+  "objects",
+  "capi-resources",
+  "custom-resources",
+  "largest-type",
+  "namespaces",
+  "etcd-size",
+  "etcd-quota",
+  "etcd-quota-share",
+  "queue-depth",
+  "controller-memory",
+  "in-flight"
+];
+
+/** Waits beside the script, since the page that Prometheus scrapes is served from here. */
+async function ask(address: string, token = "") {
+  const [script, output] = [join(folder, "ask.sh"), join(folder, "answers.json")];
+  writeFileSync(script, promqlScript(fleet, verify(), catalog));
+  await promisify(execFile)("bash", [script, address, output], {env: {...process.env, PROMETHEUS_TOKEN: token}});
+  return readPrometheus(readFileSync(output, "utf8"), queries);
+}
+
+/** A Prometheus on loopback that scrapes a page of metrics and itself, after a few scrapes. */
+async function prometheus(workspace: Workspace): Promise<string> {
+  const page = await servePage(workspace);
+  const listen = `127.0.0.1:${await freePort()}`;
+  const jobs = [
+    {job_name: "management", static_configs: [{targets: [page.address]}]},
+    {job_name: "prometheus", static_configs: [{targets: [listen]}]}
+  ];
+  const config = join(workspace.folder, "prometheus.yml");
+  writeFileSync(config, JSON.stringify({global: {scrape_interval: "2s", scrape_timeout: "2s"}, scrape_configs: jobs}));
+  const args = [
+    `--config.file=${config}`,
+    `--storage.tsdb.path=${join(workspace.folder, "data")}`,
+    `--web.listen-address=${listen}`,
+    "--log.level=warn"
+  ];
+  await startServer(workspace, "prometheus", args, `http://${listen}/-/ready`);
+  for (const end = Date.now() + 60_000; page.scrapes() < 3 && Date.now() < end; ) await sleep(200);
+  await sleep(2_500); // for its own second scrape to be stored
+  return `http://${listen}`;
+}
+
+async function servePage({atEnd}: Workspace) {
+  const began = Date.now();
+  let scrapes = 0;
+  const server = createServer((_, response) => {
+    scrapes++;
+    response.setHeader("content-type", "text/plain; version=0.0.4");
+    response.end(metricsPage((Date.now() - began) / 1_000));
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  atEnd(async () => {
+    server.closeAllConnections();
+    server.close();
+  });
+  return {address: `127.0.0.1:${(server.address() as AddressInfo).port}`, scrapes: () => scrapes};
+}

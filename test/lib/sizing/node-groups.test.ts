@@ -1,0 +1,146 @@
+import {sum} from "d3-array";
+import {expect, test} from "vitest";
+import {platformIds, providers} from "../../../src/lib/catalog/vocabulary.js";
+import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
+import {plan} from "../../../src/lib/plan/plan.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {completeScenario} from "../../../src/lib/scenario/scenario.js";
+import {createSizingContext} from "../../../src/lib/sizing/base/context.js";
+import {largestNode} from "../../../src/lib/sizing/nodes/node-groups.js";
+import {catalog, pricedCatalog} from "../../library.js";
+import {clouds, onprem} from "../../price-books.js";
+
+const aws = await pricedCatalog("aws");
+const workersOf = (input: ScenarioInput) => {
+  const {bill, bought} = plan({priceBook: "aws", layout: "single", platform: "cluster-api", ...input}, aws);
+  return {
+    line: bill.find(({role}) => role === "platform"),
+    bought: bought?.lines.find(({role}) => role === "platform")
+  };
+};
+
+test("Prometheus moves to nodes of its own when it fills a worker, and never makes the workers larger", () => {
+  const rolesOf = (input: ScenarioInput) => plan({platform: "argo-cd", ...input}, catalog).bill.map(({role}) => role);
+  expect(rolesOf({clusters: 300})).toEqual(["control-plane", "platform"]);
+  expect(rolesOf({clusters: 300, centraliseMetrics: true})).toContain("observability");
+  for (const seriesPerCluster of [1_000, 30_000, 300_000, 1_000_000]) {
+    const planned = plan({clusters: 300, platform: "argo-cd", centraliseMetrics: true, seriesPerCluster}, catalog);
+    const workers = planned.bill.find(({role}) => role === "platform");
+    expect([workers?.vcpu.plan, workers?.memoryGiB.plan, planned.management.clusters]).toEqual([8, 32, 1]);
+  }
+});
+
+test("five members of etcd are five nodes in each management cluster, on every provider, platform and size", () => {
+  const places = [
+    ...providers.map((provider) => ({provider, platform: "flux"}) as const),
+    ...platformIds.map((platform) => ({provider: "vsphere", platform}) as const)
+  ];
+  for (const place of places)
+    for (const clusters of [1, 10, 59, 60, 900]) {
+      const {bill, management} = plan({...place, clusters, etcdMembers: 5}, catalog);
+      const members = bill.filter(({hostsEtcd}) => hostsEtcd).map(({nodes}) => nodes.plan);
+      expect(members, `${JSON.stringify(place)}, ${clusters}`).toEqual(members.map(() => 5));
+      expect(members.length).toBeGreaterThanOrEqual(management.clusters);
+    }
+  const vcpu = [1, 10, 30, 59, 60].map(
+    (clusters) => plan({provider: "vsphere", clusters, etcdMembers: 5}, catalog).totals.vcpu.plan
+  );
+  expect(vcpu, "no more for fewer clusters").toEqual([...vcpu].sort((a, b) => a - b));
+});
+
+test("tiers stand on nodes of their own or share those of others, as the scenario says", () => {
+  const tiers = {etcdNodes: "own", observabilityNodes: "own", controllerNodes: "own"} as const;
+  const rolesOf = (input: ScenarioInput) => plan({clusters: 60, ...input}, catalog).bill.map(({role}) => role);
+  expect(rolesOf(tiers)).toEqual(["control-plane", "etcd", "observability", "controllers", "platform"]);
+  expect(rolesOf({...tiers, platform: "cluster-api"})).toEqual([
+    "control-plane",
+    "etcd",
+    "observability",
+    "controllers"
+  ]);
+  expect(rolesOf({centraliseMetrics: true, observabilityNodes: "shared"}).slice(0, 2)).toEqual([
+    "control-plane",
+    "platform"
+  ]);
+});
+
+test("with a platform, workers of 8 vCPU and 32 GiB are added, however large the fleet", () => {
+  let last = [0, 0];
+  for (let clusters = 10; clusters <= 20_000; clusters = Math.ceil(clusters * 1.2)) {
+    const {line} = workersOf({clusters, machines: clusters * 10, platform: "argo-cd", provider: "aws"});
+    if (!line) throw new Error("no workers");
+    expect([line.vcpu.plan, line.memoryGiB.plan]).toEqual([8, 32]);
+    const total = [line.total.vcpu.plan, line.total.memoryGiB.plan];
+    for (const [index, size] of total.entries()) expect(size).toBeGreaterThanOrEqual(last[index] ?? 0);
+    last = total;
+  }
+});
+
+test("nodes beside the control plane never have less in all as a fleet grows", () => {
+  let last = [0, 0];
+  for (let clusters = 10; clusters <= 40_000; clusters = Math.ceil(clusters * 1.3)) {
+    const {bill} = plan({clusters, machines: clusters * 10, layout: "single", platform: "cluster-api"}, catalog);
+    const workers = bill.filter(({role}) => role !== "control-plane");
+    const sizes = (["vcpu", "memoryGiB"] as const).map((size) =>
+      workers.reduce((sum, {total}) => sum + total[size].plan, 0)
+    );
+    for (const [index, size] of sizes.entries()) expect(size).toBeGreaterThanOrEqual(last[index] ?? 0);
+    last = sizes;
+  }
+  expect(last[0]).toBeGreaterThan(3 * 8);
+});
+
+test("largestNode() is the largest shape of each cloud's price book", () => {
+  for (const {id, shapes} of clouds) {
+    expect(shapes.length).toBeGreaterThan(10);
+    const most = Math.max(...shapes.map(({vcpu}) => vcpu));
+    const memoryGiB = Math.max(...shapes.filter(({vcpu}) => vcpu === most).map((shape) => shape.memoryGiB));
+    const context = evaluateAsNumbers(() => createSizingContext(completeScenario({priceBook: id}, catalog), catalog));
+    expect([id, largestNode(context)]).toEqual([id, {vcpu: most, memoryGiB}]);
+  }
+});
+
+test("largestNode() on hosts of one's own is what a host leaves for machines", () => {
+  const likely = (name: string) => onprem.host.find(({id}) => id === `onprem/${name}`)?.likely ?? Number.NaN;
+  const context = evaluateAsNumbers(() =>
+    createSizingContext(completeScenario({priceBook: "onprem"}, catalog), catalog)
+  );
+  expect(largestNode(context)).toEqual({
+    vcpu: likely("cores") - likely("cvm-cores") - likely("host-reserve-cores"),
+    memoryGiB: likely("memory-gib") - likely("cvm-memory-gib") - likely("host-reserve-memory-gib")
+  });
+});
+
+test("workers of 8 vCPU and 32 GiB carry all pods with a share of each kept free, and one is to spare", () => {
+  for (const headroomPercent of [0, 20, 40]) {
+    const shared = {observabilityNodes: "shared", controllerNodes: "shared"} as const;
+    const {bill, platform} = plan({clusters: 500, layout: "single", headroomPercent, ...shared}, catalog);
+    const parts = platform?.parts ?? [];
+    const needed = (key: "vcpu" | "memoryGiB", size: number) => {
+      const onEach =
+        sum(parts, (part) => (part.group === "node" ? part[key].plan : 0)) / sum(bill, (line) => line.nodes.plan);
+      const pods = sum(parts, (part) => (part.role === "platform" ? part[key].plan : 0));
+      return pods / ((size - onEach) * (1 - headroomPercent / 100));
+    };
+    const nodes = {plan: Math.ceil(Math.max(needed("vcpu", 8), needed("memoryGiB", 32))) + 1};
+    expect(bill.find(({role}) => role === "platform")).toMatchObject({nodes, vcpu: {plan: 8}, memoryGiB: {plan: 32}});
+  }
+});
+
+test("what runs in one environment alone is among the parts of the platform, whichever comes first", () => {
+  const kind = {workers: 1, machineDeployments: 1};
+  const classes = [
+    {...kind, name: "own", clusters: 9, controlPlaneMachines: 3},
+    {...kind, name: "hosted", clusters: 1, controlPlaneMachines: 0}
+  ];
+  for (const sizes of [
+    [9, 1],
+    [1, 9]
+  ]) {
+    const environments = sizes.map((clusters) => ({name: `of-${clusters}`, clusters}));
+    const {platform, demand} = plan({classes, environments, hostedControlPlanes: "kamaji"}, catalog);
+    const operators = demand.managementClusters.flatMap((one) => one.operators);
+    expect([demand.managementClusters.length, operators.length]).toEqual([2, 1]);
+    expect(platform?.parts.find(({id}) => id === "kamaji")?.memoryGiB.plan).toBe(operators[0]?.memoryGiB.likely);
+  }
+});
