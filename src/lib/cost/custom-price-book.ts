@@ -1,3 +1,6 @@
+// Exports a price book as CSV and applies the user's edited CSV over a built-in book. It also builds and filters the
+// entries of the price table, and flags prices that are probably typos.
+
 import {invalidTiers, isStale, type PriceBook} from "../catalog/price-books.js";
 import type {CostInputRow, PriceRow} from "../catalog/price-schemas.js";
 import {confidences} from "../catalog/vocabulary.js";
@@ -20,6 +23,7 @@ import {
 } from "./custom-price-rows.js";
 import {ownPrice, ownSource, priceRegionOf} from "./pricing.js";
 
+/** Formats a price book as CSV that the user can edit and load again. */
 export function formatPriceBook(book: PriceBook): string {
   const {shapes, regions} = partsOf(book);
   const prices = [...book.instances, ...book.services].map((price) => {
@@ -39,67 +43,79 @@ export function formatPriceBook(book: PriceBook): string {
       longitude: region?.longitude
     };
   });
-  return formatCsv(ownColumns, [...prices, ...[...book.host, ...book.traffic].map(inputCells)]);
+  return formatCsv(ownColumns, [...prices, ...[...book.host, ...book.traffic].map(toParameterCells)]);
 }
 
-function inputCells(input: CostInputRow): Partial<Record<OwnColumn, Cell>> {
+function toParameterCells(input: CostInputRow): Partial<Record<OwnColumn, Cell>> {
   const {id, label, low, likely, high, unit, date, confidence, source, why} = input;
   return {id, item: label, unit, low, likely, high, as_of: date, confidence, source, note: why};
 }
 
+/** A built-in price book with the user's CSV applied to it. */
+export interface LoadedCustomPriceBook {
+  readonly book: PriceBook;
+  /** The headings of non-empty columns that were ignored because they are not price book columns. */
+  readonly unread: string[];
+}
+
 /**
- * Applies the user's file to a price book: a known id changes a price or an input, a new one adds a price. An instance
- * that the book does not know needs vcpu and memory_gib, a region continent, latitude and longitude, each once.
+ * Applies the user's CSV to a price book. A known ID overrides a price or parameter, and a new ID adds a price. The
+ * first row for a new instance type needs vcpu and memory_gib. The first row for a new region needs continent, latitude
+ * and longitude.
  *
- * @throws Error that names row and column of what is wrong, ten times at most.
+ * @throws Error that lists up to ten problems, each with its row and column
  */
-export function openPriceBook(text: string, base: PriceBook, {name = "custom prices"} = {}) {
+export function openPriceBook(text: string, base: PriceBook, {name = "custom prices"} = {}): LoadedCustomPriceBook {
   const problems: string[] = [];
-  const parts = partsOf(base);
+  const draft = partsOf(base);
   const {rows, unread} = readOwnRows(text, problems);
+
   const seen = new Set<string>();
   for (const row of rows) {
     const id = row.required("id");
     if (seen.has(id)) row.report("id", `${id} appears twice`);
-    else if (id) applyRow(row, id, parts);
+    else if (id) applyRow(row, id, draft);
     seen.add(id);
   }
   if (!rows.length) problems.push("must have at least one row below the header");
-  const book = bookOf(parts);
+
+  const book = buildPriceBook(draft);
   if (!problems.length)
     for (const {id, upTo, due} of invalidTiers(book.services))
       problems.push(`${id}, column up_to: must be ${due ?? "empty"}, got ${upTo ?? "nothing"}`);
   if (problems.length) throw new Error(firstTen(problems).join("\n"));
+
   return {book: {...book, own: name, version: `${base.version}+${checksum(text)}`}, unread};
 }
 
-/** Throws as openPriceBook does. */
+/** Applies the user's CSV to a price book and returns only the resulting book. Throws if the CSV is invalid. */
 export function parsePriceBook(...args: Parameters<typeof openPriceBook>): PriceBook {
   return openPriceBook(...args).book;
 }
 
-function applyRow(row: OwnRow, id: string, parts: Parts): void {
-  const input = parts.inputs.get(id);
-  const price = parts.prices.get(id);
-  if (input) parts.inputs.set(id, changedInput(row, input));
-  else if (price) parts.prices.set(id, changedPrice(row, price));
-  else newPrice(row, id, parts);
+function applyRow(row: OwnRow, id: string, draft: Parts): void {
+  const input = draft.inputs.get(id);
+  const price = draft.prices.get(id);
+  if (input) draft.inputs.set(id, overrideParameter(row, input));
+  else if (price) draft.prices.set(id, overridePrice(row, price));
+  else newPrice(row, id, draft);
 }
 
-function changedPrice(row: OwnRow, price: PriceRow): PriceRow {
+function overridePrice(row: OwnRow, price: PriceRow): PriceRow {
   const {region, item, term, unit, above} = price;
   row.agree({region, item, term, unit, above, up_to: price.upTo});
   const usd = row.requiredQuantity("usd", {unit}, price.usd);
   const allUpfront = row.yesNo("all_upfront") ?? price.allUpfront;
-  const changed = {...price, usd, allUpfront, ...originOf(row, price, usd === price.usd)};
+  const changed = {...price, usd, allUpfront, ...readProvenance(row, price, usd === price.usd)};
   return usd === price.usd ? changed : {...changed, ratio: null, ratioOf: ""};
 }
 
-function changedInput(row: OwnRow, input: CostInputRow): CostInputRow {
+function overrideParameter(row: OwnRow, input: CostInputRow): CostInputRow {
   row.agree({unit: input.unit});
-  const value = row.text("likely") ? "likely" : "usd"; // whoever writes two columns has no likely
+  const value = row.text("likely") ? "likely" : "usd"; // A two-column file has only id and usd.
   if (value === "likely" && row.text("usd"))
     row.report("usd", "must be empty for a parameter; put the value in the likely column");
+
   const {min, max, percent} = amountBounds(fields.prices, input.id);
   const bounds = {min, percent, unit: input.unit, ...(percent && {max})};
   const likely = row.requiredQuantity(value, bounds, input.likely);
@@ -107,15 +123,25 @@ function changedInput(row: OwnRow, input: CostInputRow): CostInputRow {
   const high = row.quantity("high", bounds, input.high) ?? likely;
   if (!row.isWrong && (low > likely || likely > high))
     row.report("likely", `must be between low (${low}) and high (${high}), got ${likely}`);
-  const same = low === input.low && likely === input.likely && high === input.high;
-  const {asOf: date, note: why, ...origin} = originOf(row, {...input, asOf: input.date, note: input.why}, same);
+
+  const isUnchanged = low === input.low && likely === input.likely && high === input.high;
+  const {
+    asOf: date,
+    note: why,
+    ...origin
+  } = readProvenance(row, {...input, asOf: input.date, note: input.why}, isUnchanged);
   return {...input, low, likely, high, date, why, ...origin};
 }
 
-/** What a row says of where its figure is from. What was said of the figure that it replaces is not true of it. */
-function originOf(row: OwnRow, known: Pick<PriceRow, "asOf" | "confidence" | "source" | "note">, isSame: boolean) {
+/** Reads the date, confidence, source and note of a row. A changed price does not inherit them from the old price. */
+function readProvenance(
+  row: OwnRow,
+  known: Pick<PriceRow, "asOf" | "confidence" | "source" | "note">,
+  isSame: boolean
+) {
   const before = isSame ? known : ownPrice;
-  const [source, note] = [row.text("source") || known.source, row.text("note") ?? known.note];
+  const source = row.text("source") || known.source;
+  const note = row.text("note") ?? known.note;
   return {
     ...(!isSame && ownSource),
     asOf: row.text("as_of") === undefined ? before.asOf : row.date("as_of"),
@@ -125,12 +151,12 @@ function originOf(row: OwnRow, known: Pick<PriceRow, "asOf" | "confidence" | "so
   };
 }
 
-/** A derived price stays where the price changes that it is a ratio of, and is then no longer a ratio of it. */
-function bookOf({base, prices, inputs, shapes, regions}: Parts): PriceBook {
+/** Builds the final price book. A derived price keeps its value but loses its ratio if its base price changed. */
+function buildPriceBook({base, prices, inputs, shapes, regions}: Parts): PriceBook {
   const before = new Map([...base.instances, ...base.services].map(({id, usd}) => [id, usd]));
   const rows = [...prices.values()].map((price) => {
-    const holds = price.ratio === null || prices.get(price.ratioOf)?.usd === before.get(price.ratioOf);
-    return holds ? price : {...price, ratio: null, ratioOf: ""};
+    const isRatioValid = price.ratio === null || prices.get(price.ratioOf)?.usd === before.get(price.ratioOf);
+    return isRatioValid ? price : {...price, ratio: null, ratioOf: ""};
   });
   return {
     ...base,
@@ -143,7 +169,7 @@ function bookOf({base, prices, inputs, shapes, regions}: Parts): PriceBook {
   };
 }
 
-/** A book of one's own over the shipped one; a book of another provider, or one that no longer holds, changes nothing. */
+/** Applies the user's CSV to a built-in price book. Returns the built-in book if the CSV is invalid for it. */
 export function withOwnBook(text: string, base: PriceBook, name: string): PriceBook {
   try {
     return {...parsePriceBook(text, base), own: name};
@@ -152,66 +178,90 @@ export function withOwnBook(text: string, base: PriceBook, name: string): PriceB
   }
 }
 
-/** `region` is "all" for prices of every region and for inputs; `span` is what the book holds for possible of an input. */
-export type PriceEntry = ReturnType<typeof priceEntry | typeof inputEntry>;
+/** One row of the price table: a price or a cost parameter, with its provenance. */
+export interface PriceEntry extends Pick<PriceRow, "id" | "asOf" | "confidence" | "kind" | "source" | "note"> {
+  /** The name of the priced item or of the parameter. */
+  readonly what: string;
+  /** The region, term and price tier as display text. It is "" for a parameter. */
+  readonly where: string;
+  /** The price region, or "all" for a parameter and for a price that applies everywhere. */
+  readonly region: string;
+  /** The price, or the parameter's likely value, in `unit`. */
+  readonly usd: number;
+  /** The plausible range of a parameter, or `null` for a price. */
+  readonly span: {readonly low: number; readonly high: number} | null;
+  readonly unit: string;
+  /** Whether the entry is undated or more than a year old. */
+  readonly stale: boolean;
+}
 
+/** Lists all cost parameters and prices of a price book as table entries, with the parameters first. */
 export function priceEntries(book: PriceBook, today: string): PriceEntry[] {
   return [
-    ...[...book.host, ...book.traffic].map((row) => inputEntry(row, isStale(row.date, today))),
-    ...[...book.instances, ...book.services].map((row) => priceEntry(row, isStale(row.asOf, today)))
+    ...[...book.host, ...book.traffic].map((row) => toParameterEntry(row, isStale(row.date, today))),
+    ...[...book.instances, ...book.services].map((row) => toPriceEntry(row, isStale(row.asOf, today)))
   ];
 }
 
-function priceEntry(row: PriceRow, stale: boolean) {
+function toPriceEntry(row: PriceRow, stale: boolean): PriceEntry {
   const {id, item, region, usd, unit, asOf, confidence, kind, source, note, ratio, ratioOf} = row;
   const derived = ratio === null ? "" : `${ratio} × ${ratioOf}`;
   const notes = [note, derived].filter(Boolean).join("; ");
-  const where = [region === "all" ? "all regions" : region, row.term ?? "", tierText(row)].filter(Boolean).join(", ");
+  const where = [region === "all" ? "all regions" : region, row.term ?? "", formatPriceTier(row)]
+    .filter(Boolean)
+    .join(", ");
   return {id, what: item, where, region, usd, span: null, unit, asOf, stale, confidence, kind, source, note: notes};
 }
 
-function tierText({above, upTo, allUpfront}: PriceRow): string {
+function formatPriceTier({above, upTo, allUpfront}: PriceRow): string {
   const tier = above || upTo !== null ? `above ${above}${upTo === null ? "" : ` up to ${upTo}`}` : "";
   return [tier, allUpfront ? "paid upfront" : ""].filter(Boolean).join(", ");
 }
 
-function inputEntry(row: CostInputRow, stale: boolean) {
+function toParameterEntry(row: CostInputRow, stale: boolean): PriceEntry {
   const {id, label, low, likely, high, unit, date, confidence, kind, source, why} = row;
   const known = {id, what: label, where: "", region: "all", usd: likely, span: {low, high}, unit};
   return {...known, asOf: date, stale, confidence, kind, source, note: why};
 }
 
 /**
- * Why a price is asked about before it counts: it is a hundred times off the known one, as a slip of the comma makes
- * it. Undefined where it may well be meant.
+ * Returns a warning if a price is at least 100 times higher or lower than the known price, which suggests a misplaced
+ * decimal separator. Returns `undefined` if the price is plausible.
+ *
+ * @param owner the possessive that introduces the known price in the warning, such as "Headroom's"
  */
-export function priceDoubt({what, where, usd: known, unit}: PriceEntry, usd: number, whose: string) {
+export function priceDoubt(
+  {what, where, usd: known, unit}: PriceEntry,
+  usd: number,
+  owner: string
+): string | undefined {
   if (!isFarOff(usd, known)) return undefined;
-  const [times, than] = usd < known ? [known / usd, "lower"] : [usd / known, "higher"];
+  const [times, direction] = usd < known ? [known / usd, "lower"] : [usd / known, "higher"];
   const name = [what, where].filter(Boolean).join(", ");
   const amount = (value: number) => [formatExact(value), unit].filter(Boolean).join(" ");
-  return `${name}: ${amount(usd)} is ${formatNumber(Math.round(times))}× ${than} than ${whose} ${amount(known)}`;
+  return `${name}: ${amount(usd)} is ${formatNumber(Math.round(times))}× ${direction} than ${owner} ${amount(known)}`;
 }
 
-/** The doubts about the prices in use by their ids: those of a book of one's own, and those that a scenario changes. */
+/** Returns a warning, by price ID, for each custom or overridden price that is far from the built-in price. */
 export function priceDoubts(book: PriceBook, changed: Amounts, shipped: PriceBook): ReadonlyMap<string, string> {
   const known = new Map(priceEntries(shipped, "").map((entry) => [entry.id, entry]));
-  const doubts = priceEntries(book, "").flatMap(({id, usd, span}) => {
+  const warnings = priceEntries(book, "").flatMap(({id, usd, span}) => {
     const before = known.get(id);
-    const doubt = before && doubtOf(before, Object.hasOwn(changed, id) ? {usd: changed[id] ?? 0} : {usd, ...span});
-    return doubt === undefined ? [] : [[id, doubt] as const];
+    const warning = before && checkEntry(before, Object.hasOwn(changed, id) ? {usd: changed[id] ?? 0} : {usd, ...span});
+    return warning === undefined ? [] : [[id, warning] as const];
   });
-  return new Map(doubts);
+  return new Map(warnings);
 }
 
-function doubtOf(known: PriceEntry, {usd, low, high}: {readonly usd: number; low?: number; high?: number}) {
-  const end = (name: "low" | "high", value: number | undefined) =>
+function checkEntry(known: PriceEntry, {usd, low, high}: {readonly usd: number; low?: number; high?: number}) {
+  const checkBound = (name: "low" | "high", value: number | undefined) =>
     known.span && value !== undefined
       ? priceDoubt({...known, what: `${known.what}, ${name}`, usd: known.span[name]}, value, "Headroom's")
       : undefined;
-  return priceDoubt(known, usd, "Headroom's") ?? end("low", low) ?? end("high", high);
+  return priceDoubt(known, usd, "Headroom's") ?? checkBound("low", low) ?? checkBound("high", high);
 }
 
+/** The filters of the price table, with their labels. */
 export const priceFilters = {
   regions: "In this plan's regions",
   used: "Used by this plan",
@@ -221,10 +271,18 @@ export const priceFilters = {
 } as const;
 type PriceFilter = keyof typeof priceFilters;
 
-type PriceUse = ReturnType<typeof priceUse>;
+/** The parts of a price book that a plan uses. */
+export interface PriceBookUsage {
+  /** The price regions that the fleet's regions map to. */
+  readonly regions: ReadonlySet<string>;
+  /** The IDs of the prices in the plan's cost lines. */
+  readonly used: ReadonlySet<string>;
+  /** The IDs of the prices that the scenario overrides. */
+  readonly changed: ReadonlySet<string>;
+}
 
-/** Regions of the book that the fleet has its prices from, and ids of the prices that it pays or that are changed. */
-export function priceUse(scenario: Scenario, book: PriceBook, cost: Cost | undefined) {
+/** Collects the price regions and price IDs that a plan uses or overrides. */
+export function priceUse(scenario: Scenario, book: PriceBook, cost: Cost | undefined): PriceBookUsage {
   const names = [GLOBAL, ...scenario.regions.map(({name}) => name)];
   return {
     regions: new Set(names.flatMap((name) => priceRegionOf(name, {book, scenario}) ?? [])),
@@ -233,23 +291,23 @@ export function priceUse(scenario: Scenario, book: PriceBook, cost: Cost | undef
   };
 }
 
-/** The entries that pass the filter and have all words somewhere; what the plan pays, or somebody changed, comes first. */
+/** Returns the price entries that match the filter and every search term. Used and overridden prices come first. */
 export function filterPrices(
   entries: readonly PriceEntry[],
-  {search, filter, use}: {readonly search: string; readonly filter: PriceFilter; readonly use: PriceUse}
+  {search, filter, use}: {readonly search: string; readonly filter: PriceFilter; readonly use: PriceBookUsage}
 ): PriceEntry[] {
-  const words = search.toLowerCase().split(/\s+/).filter(Boolean);
-  const hits = entries.filter((entry) => passes(entry, filter, use) && hasWords(entry, words));
+  const terms = search.toLowerCase().split(/\s+/).filter(Boolean);
+  const hits = entries.filter((entry) => matchesFilter(entry, filter, use) && matchesTerms(entry, terms));
   const isFirst = ({id}: PriceEntry) => use.used.has(id) || use.changed.has(id);
   return [...hits.filter(isFirst), ...hits.filter((entry) => !isFirst(entry))];
 }
 
-function passes({id, region, stale}: PriceEntry, filter: PriceFilter, use: PriceUse): boolean {
+function matchesFilter({id, region, stale}: PriceEntry, filter: PriceFilter, use: PriceBookUsage): boolean {
   if (filter === "regions") return region === "all" || use.regions.has(region);
   return filter === "stale" ? stale : filter === "all" || use[filter].has(id);
 }
 
-function hasWords({id, what, where, unit, source, note}: PriceEntry, words: readonly string[]): boolean {
+function matchesTerms({id, what, where, unit, source, note}: PriceEntry, terms: readonly string[]): boolean {
   const text = `${id} ${what} ${where} ${unit} ${source} ${note}`.toLowerCase();
-  return words.every((word) => text.includes(word));
+  return terms.every((word) => text.includes(word));
 }

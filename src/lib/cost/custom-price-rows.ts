@@ -1,5 +1,7 @@
+// Parses and validates the rows of a custom price book CSV, and adds new prices, instance types and regions to a book.
+
 import {type CloudProvider, cloudProviders, type PriceBook} from "../catalog/price-books.js";
-import type {PriceRow} from "../catalog/price-schemas.js";
+import type {CostInputRow, PriceRegionRow, PriceRow, ShapeRow} from "../catalog/price-schemas.js";
 import {architectures, commitments, confidences, continents, priceUnits} from "../catalog/vocabulary.js";
 import {dateReader, type ReadDate} from "../text/dates.js";
 import type {DelimitedRow} from "../text/delimited.js";
@@ -8,7 +10,10 @@ import {optionNamed} from "../text/parse.js";
 import {columnName, numbersIn, readTextTable, type TableForm} from "../text/tables.js";
 import {ownSource} from "./pricing.js";
 
-/** The columns of a price book as a file. `low`, `likely` and `high` are for inputs, the last ones for what is new. */
+/**
+ * The columns of a price book CSV. `low`, `likely` and `high` apply to cost parameters, and the columns after them
+ * describe new instance types and regions.
+ */
 const columnKinds = {
   id: "text",
   region: "text",
@@ -37,55 +42,59 @@ const columnKinds = {
 export type OwnColumn = keyof typeof columnKinds;
 export const ownColumns = Object.keys(columnKinds) as OwnColumn[];
 
-/** Together their cells show which sign stands before the decimals. */
+/** The numeric columns, whose cells are examined together to detect the file's decimal separator. */
 const numberColumns = ownColumns.filter((column) => columnKinds[column] === "number");
 
+/** The rules that recognize the header row of a price book CSV. */
 export const priceBookForm: TableForm = {
   columns: "id and usd, or id and likely",
   isHeader: (names) => names.includes("id") && (names.includes("usd") || names.includes("likely")),
   dates: "as_of"
 };
 
-function noHeader([first]: readonly DelimitedRow[], separator: string): string {
+function describeMissingHeader([first]: readonly DelimitedRow[], separator: string): string {
   const got = first ? JSON.stringify(first.cells.join(separator).slice(0, 60)) : "nothing";
   return `row ${first?.number ?? 1}: must be a header row that includes id and usd, got ${got}; add the line id,usd above the prices`;
 }
 
-/** The columns of a header by their places; what is no column of a price book is undefined. */
-function columnsOf(header: readonly string[], row: number): (OwnColumn | undefined)[] {
+/** Maps each header cell to a price book column, or to `undefined` if the heading is unknown. */
+function matchColumns(header: readonly string[], row: number): (OwnColumn | undefined)[] {
   const columns = header.map((cell) => ownColumns.find((known) => known === columnName(cell)));
-  const twice = columns.find((column, index) => column && columns.indexOf(column) < index);
-  if (twice) throw new Error(`row ${row}: column ${twice} appears twice`);
+  const duplicate = columns.find((column, index) => column && columns.indexOf(column) < index);
+  if (duplicate) throw new Error(`row ${row}: column ${duplicate} appears twice`);
   return columns;
 }
 
-const MOST_CHARACTERS = 2_000_000;
-const MOST_ROWS = 20_000;
+const MAX_CHARACTERS = 2_000_000;
+const MAX_ROWS = 20_000;
 
-/** A price so many times off another is asked about: cents for dollars are a hundredfold, a misread comma is a thousandfold. */
-const FAR = 100;
+/** The ratio at which a price is suspicious. Cents mistaken for dollars give 100, and a misread comma gives 1,000. */
+const SUSPICIOUS_PRICE_RATIO = 100;
 
+/** Returns whether a price is at least 100 times higher or lower than a known price. */
 export function isFarOff(usd: number, known: number): boolean {
   const ratio = Math.max(usd / known, known / usd);
-  return usd > 0 && known > 0 && ratio > FAR - 1e-9;
+  return usd > 0 && known > 0 && ratio > SUSPICIOUS_PRICE_RATIO - 1e-9;
 }
 
-interface Written {
+/** The number and date conventions detected in a file. */
+interface FileFormat {
   readonly numbers: Pick<NumberOptions, "decimal" | "written">;
-  /** The sign before the decimals where the separator is in use; a file need not keep to it. */
-  readonly usualMark: "." | ",";
-  readonly dateOf: (text: string) => ReadDate;
+  /** The decimal separator that usually goes with the file's field separator. The file may use the other one. */
+  readonly defaultDecimal: "." | ",";
+  readonly parseDate: (text: string) => ReadDate;
 }
 
+/** One row of a custom price book CSV. Its methods parse cells and record problems instead of throwing. */
 export class OwnRow {
   constructor(
     readonly number: number,
     private readonly cells: ReadonlyMap<OwnColumn, string>,
     private readonly problems: string[],
-    private readonly written: Written
+    private readonly format: FileFormat
   ) {}
 
-  /** Whether something was reported of this row: what follows from it need not be. */
+  /** Whether this row already has a reported problem, so that follow-on problems can be skipped. */
   isWrong = false;
 
   report(column: OwnColumn, problem: string): null {
@@ -94,7 +103,7 @@ export class OwnRow {
     return null;
   }
 
-  /** Undefined where the file has no such column. */
+  /** Returns a cell's text, or `undefined` if the file has no such column. */
   text(column: OwnColumn): string | undefined {
     return this.cells.get(column);
   }
@@ -106,20 +115,22 @@ export class OwnRow {
   }
 
   /**
-   * A number of at least 0, or null where the cell is empty.
+   * Parses a cell as a non-negative number. Returns `null` if the cell is empty or invalid.
    *
-   * @param known what the book has in its place: of two readings the usual one is taken if it is near that
+   * @param known the built-in value; an ambiguous number uses the default decimal separator if the result is near it
    */
   quantity(column: OwnColumn, options: NumberOptions = {}, known = 0): number | null {
     const text = this.text(column);
     if (!text) return null;
-    const {numbers, usualMark} = this.written;
-    const taken = {min: 0, ...options, ...numbers};
-    const read = readNumber(text, taken);
-    if ("value" in read) return read.value;
-    const usual = readNumber(text, {...taken, decimal: usualMark});
-    const isMeant = !numbers.decimal && "value" in usual && known > 0 && !isFarOff(usual.value, known);
-    return isMeant ? usual.value : this.report(column, read.problem);
+
+    const {numbers, defaultDecimal} = this.format;
+    const numberOptions = {min: 0, ...options, ...numbers};
+    const parsed = readNumber(text, numberOptions);
+    if ("value" in parsed) return parsed.value;
+
+    const fallback = readNumber(text, {...numberOptions, decimal: defaultDecimal});
+    const isPlausible = !numbers.decimal && "value" in fallback && known > 0 && !isFarOff(fallback.value, known);
+    return isPlausible ? fallback.value : this.report(column, parsed.problem);
   }
 
   requiredQuantity(column: OwnColumn, options: NumberOptions = {}, known = 0): number {
@@ -134,7 +145,7 @@ export class OwnRow {
     return value;
   }
 
-  /** A spreadsheet writes TRUE and FALSE, in its language. */
+  /** Parses a cell as a boolean. German values are accepted because spreadsheets localize TRUE and FALSE. */
   yesNo(column: OwnColumn): boolean | null {
     const text = this.text(column)?.toLowerCase();
     if (!text) return null;
@@ -146,8 +157,8 @@ export class OwnRow {
   date(column: OwnColumn): string | null {
     const text = this.text(column);
     if (!text) return null;
-    const read = this.written.dateOf(text);
-    return "date" in read ? read.date : this.report(column, read.problem);
+    const parsed = this.format.parseDate(text);
+    return "date" in parsed ? parsed.date : this.report(column, parsed.problem);
   }
 
   oneOf<const T extends string>(column: OwnColumn, values: readonly T[]): T | null {
@@ -157,96 +168,119 @@ export class OwnRow {
     return this.report(column, `must be one of ${values.join(", ")}, got ${JSON.stringify(text)}`);
   }
 
-  /** Cells that are not empty have to say what is known already. */
+  /** Reports every non-empty cell that differs from its expected value. */
   agree(known: Partial<Record<OwnColumn, string | number | null>>): void {
     for (const [column, value] of Object.entries(known) as [OwnColumn, string | number | null][]) {
       const text = this.text(column);
-      if (!text || (typeof value === "number" ? this.mayBe(text, value) : text === value)) continue;
+      if (!text || (typeof value === "number" ? this.canParseAs(text, value) : text === value)) continue;
       this.report(column, `must be ${JSON.stringify(String(value ?? ""))} for this id, got ${JSON.stringify(text)}`);
     }
   }
 
-  private mayBe(text: string, value: number): boolean {
-    const {decimal} = this.written.numbers;
+  private canParseAs(text: string, value: number): boolean {
+    const {decimal} = this.format.numbers;
     const readings = (decimal ? [decimal] : ([".", ","] as const)).map((mark) => readNumber(text, {decimal: mark}));
-    return readings.some((read) => "value" in read && read.value === value);
+    return readings.some((parsed) => "value" in parsed && parsed.value === value);
   }
 }
 
-/**
- * Splits the text of a price book into rows; empty ones are left out, and so is what stands above the header.
- *
- * @throws Error for what is no such table at all.
- */
-export function readOwnRows(text: string, problems: string[]) {
-  if (text.length > MOST_CHARACTERS)
-    throw new Error(`must be at most ${MOST_CHARACTERS} characters long, got ${text.length}`);
-  const {rows, header, filled: below, separator} = readTextTable(text, priceBookForm);
-  if (!header) throw new Error(noHeader(rows, separator));
-  const names = header.cells;
-  const columns = columnsOf(names, header.number);
-  if (below.length > MOST_ROWS) throw new Error(`must have at most ${MOST_ROWS} rows, got ${below.length}`);
-  const cellsOf = (wanted: readonly OwnColumn[]) =>
-    below.flatMap(({cells}) => cells.filter((_, index) => wanted.some((column) => column === columns[index])));
-  const written: Written = {
-    numbers: numbersIn(cellsOf(numberColumns), separator),
-    usualMark: separator === "," ? "." : ",",
-    dateOf: dateReader(cellsOf(["as_of"]), {months: true})
-  };
-  const own = below.map(({number, cells, width}) => {
-    if (width < names.length || cells.length > names.length)
-      throw new Error(`row ${number}: has ${width} cells, but the header has ${names.length}`);
-    const named = columns.flatMap((column, i) => (column ? [[column, unguarded(cells[i] ?? "")] as const] : []));
-    return new OwnRow(number, new Map(named), problems, written);
-  });
-  const isUnread = (name: string, index: number) => name && !columns[index] && below.some(({cells}) => cells[index]);
-  /** Columns that hold something and are none of a price book, by their names in the file. */
-  return {rows: own, unread: names.filter(isUnread)};
+/** The data rows of a custom price book CSV. */
+export interface ParsedCustomPriceRows {
+  readonly rows: OwnRow[];
+  /** The headings of non-empty columns that are not price book columns. */
+  readonly unread: string[];
 }
 
-/** Takes off the apostrophe that keeps a spreadsheet from reading a text as a formula. */
-const unguarded = (cell: string) => cell.replace(/^'(?=[=+\-@])/, "");
+/**
+ * Splits a price book CSV into rows, skipping empty rows and any text above the header.
+ *
+ * @throws Error if the text is too large or is not a table with a price book header
+ */
+export function readOwnRows(text: string, problems: string[]): ParsedCustomPriceRows {
+  if (text.length > MAX_CHARACTERS)
+    throw new Error(`must be at most ${MAX_CHARACTERS} characters long, got ${text.length}`);
 
-export type Parts = ReturnType<typeof partsOf>;
+  const {rows, header, filled: dataRows, separator} = readTextTable(text, priceBookForm);
+  if (!header) throw new Error(describeMissingHeader(rows, separator));
+  const names = header.cells;
+  const columns = matchColumns(names, header.number);
+  if (dataRows.length > MAX_ROWS) throw new Error(`must have at most ${MAX_ROWS} rows, got ${dataRows.length}`);
 
-export function partsOf(base: PriceBook) {
+  const collectCells = (wanted: readonly OwnColumn[]) =>
+    dataRows.flatMap(({cells}) => cells.filter((_, index) => wanted.some((column) => column === columns[index])));
+  const format: FileFormat = {
+    numbers: numbersIn(collectCells(numberColumns), separator),
+    defaultDecimal: separator === "," ? "." : ",",
+    parseDate: dateReader(collectCells(["as_of"]), {months: true})
+  };
+
+  const priceRows = dataRows.map(({number, cells, width}) => {
+    if (width < names.length || cells.length > names.length)
+      throw new Error(`row ${number}: has ${width} cells, but the header has ${names.length}`);
+    const named = columns.flatMap((column, i) =>
+      column ? [[column, removeFormulaGuard(cells[i] ?? "")] as const] : []
+    );
+    return new OwnRow(number, new Map(named), problems, format);
+  });
+
+  const isUnread = (name: string, index: number) => name && !columns[index] && dataRows.some(({cells}) => cells[index]);
+  return {rows: priceRows, unread: names.filter(isUnread)};
+}
+
+/** Removes the leading apostrophe that stops a spreadsheet from treating a cell as a formula. */
+const removeFormulaGuard = (cell: string) => cell.replace(/^'(?=[=+\-@])/, "");
+
+/** A mutable, indexed copy of a price book, to which the rows of a custom CSV are applied. */
+export interface Parts {
+  readonly base: PriceBook;
+  readonly prices: Map<string, PriceRow>;
+  /** The ID of the price for each combination of region, item, term and tier. */
+  readonly subjects: Map<string, string>;
+  readonly inputs: Map<string, CostInputRow>;
+  readonly shapes: Map<string, ShapeRow>;
+  readonly regions: Map<string, PriceRegionRow>;
+}
+
+/** Copies a price book's prices, parameters, instance types and regions into mutable maps. */
+export function partsOf(base: PriceBook): Parts {
   const prices = [...base.instances, ...base.services];
   return {
     base,
     prices: new Map(prices.map((row) => [row.id, row])),
-    /** Ids of prices by what they are for. */
-    subjects: new Map(prices.map((row) => [subject(row), row.id])),
+    subjects: new Map(prices.map((row) => [getPriceKey(row), row.id])),
     inputs: new Map([...base.host, ...base.traffic].map((row) => [row.id, row])),
     shapes: new Map(base.shapes.map((row) => [row.instance, row])),
     regions: new Map(base.regions.map((row) => [row.region, row]))
   };
 }
 
-/** Instances are priced by the hour and named without a slash, services such as control-plane/standard with one. */
-export const isInstance = ({unit, item}: {readonly unit: string; readonly item: string}) =>
+/** Returns whether a price is for an instance. Hourly services, such as control-plane/standard, contain a slash. */
+export const isInstance = ({unit, item}: {readonly unit: string; readonly item: string}): boolean =>
   unit === "USD/h" && !item.includes("/");
 
-/** Adds a price whose id the book does not have, with its instance and region where they are new too. */
-export function newPrice(row: OwnRow, id: string, parts: Parts): void {
-  const provider = cloudProviders.find((known) => known === parts.base.id);
+/** Adds a price with a new ID to a price book draft, along with its instance type and region if they are new. */
+export function newPrice(row: OwnRow, id: string, draft: Parts): void {
+  const provider = cloudProviders.find((known) => known === draft.base.id);
   if (!provider)
     return void row.report(
       "id",
-      `${id} is not in the ${parts.base.id} price book; use an ID such as onprem/server-usd`
+      `${id} is not in the ${draft.base.id} price book; use an ID such as onprem/server-usd`
     );
   if (!id.startsWith(`${provider}/`))
     return void row.report("id", `must start with ${provider}/, got ${JSON.stringify(id)}`);
+
   const price = readPrice(row, id);
-  if (price.region && price.region !== "all") addRegion(row, price.region, provider, parts);
-  if (isInstance(price)) addShape(row, price.item, provider, parts);
-  const twin = parts.subjects.get(subject(price));
-  if (twin) row.report("id", `duplicates ${twin}, which has the same region, item, term and price tier`);
-  parts.subjects.set(subject(price), id);
-  parts.prices.set(id, price);
+  if (price.region && price.region !== "all") addRegion(row, price.region, provider, draft);
+  if (isInstance(price)) addShape(row, price.item, provider, draft);
+
+  const duplicateId = draft.subjects.get(getPriceKey(price));
+  if (duplicateId) row.report("id", `duplicates ${duplicateId}, which has the same region, item, term and price tier`);
+  draft.subjects.set(getPriceKey(price), id);
+  draft.prices.set(id, price);
 }
 
-/** What a price is for; no two prices are for the same. */
-const subject = ({region, item, term, above}: PriceRow) => `${region} ${item} ${term} ${above}`;
+/** Returns the key that must be unique among prices: the region, item, term and tier. */
+const getPriceKey = ({region, item, term, above}: PriceRow) => `${region} ${item} ${term} ${above}`;
 
 function readPrice(row: OwnRow, id: string): PriceRow {
   const unit = row.required("unit") ? row.oneOf("unit", priceUnits) : null;
@@ -280,9 +314,10 @@ function addShape(row: OwnRow, instance: string, provider: CloudProvider, {base,
     row.agree({vcpu, memory_gib: memoryGiB, architecture, local_disk_gb: localDiskGB});
   }
   if (!instance || known) return;
+
   const family = instance.split(".")[0] ?? instance;
   const localDiskGB = row.quantity("local_disk_gb");
-  const kin = base.shapes.find((shape) => shape.family === family);
+  const sameFamily = base.shapes.find((shape) => shape.family === family);
   shapes.set(instance, {
     id: `${provider}/${instance}`,
     instance,
@@ -293,9 +328,9 @@ function addShape(row: OwnRow, instance: string, provider: CloudProvider, {base,
     localDiskGB: localDiskGB || null,
     localDisk: localDiskGB ? "nvme" : "",
     localIops: null,
-    sharedCores: kin?.sharedCores ?? false,
-    sustainedUse: kin?.sustainedUse ?? 0,
-    volumes: kin?.volumes ?? base.volumes.map(({id}) => id.slice(provider.length + 1)),
+    sharedCores: sameFamily?.sharedCores ?? false,
+    sustainedUse: sameFamily?.sustainedUse ?? 0,
+    volumes: sameFamily?.volumes ?? base.volumes.map(({id}) => id.slice(provider.length + 1)),
     volumeIops: null,
     ...ownSource,
     note: ""

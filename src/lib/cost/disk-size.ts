@@ -1,11 +1,13 @@
-/** Rounds disks up to the sizes that people order. Only what is shown is rounded; costs use the size that the plan requires. */
+// Rounds disks up to the sizes that people order. Only displayed sizes are rounded; costs use the required size.
 
 import {sum} from "d3-array";
 import type {BoughtLine} from "./purchase-summary.js";
 
 export const DISK_STEP_GIB = 10;
 
-/** Rounds a disk up to a multiple of 10 GiB. A power of two stays as it is, because some clouds sell it as a fixed size. */
+/**
+ * Rounds a disk up to a multiple of 10 GiB. A power of two stays as it is, because some clouds sell it as a fixed size.
+ */
 export function orderableDiskGiB(sizeGiB: number): number {
   return Number.isInteger(Math.log2(sizeGiB)) ? sizeGiB : DISK_STEP_GIB * Math.ceil(sizeGiB / DISK_STEP_GIB);
 }

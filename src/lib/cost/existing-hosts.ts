@@ -1,12 +1,14 @@
+// Checks whether a plan's VMs fit on the user's existing hosts with one host down (N+1), and counts the missing hosts.
+
 import {bisector, greatest, least, max, range, rollup, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
-import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
+import {type Evaluated, evaluateAsNumbers, type Value} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
 import {type Amounts, sizesIn} from "../scenario/field-kinds.js";
 import type {Scenario} from "../scenario/fields.js";
 import {GLOBAL} from "../scenario/parse.js";
-import {objectsCarried} from "./cost.js";
+import {type HostedStoragePlan, objectsCarried} from "./cost.js";
 import {
   coresOf,
   fitOn,
@@ -20,103 +22,129 @@ import {
 } from "./host-packing.js";
 import {costInput, type Pricing, pricingFor} from "./pricing.js";
 import type {Bought} from "./purchase-summary.js";
-import {hostOf, serverInput, serverSizes} from "./servers.js";
+import {type Host, hostOf, serverInput, serverSizes} from "./servers.js";
 
-/** What hosts can have too little of; `hosts` are those that keep the members of an etcd apart. */
+/** A resource that hosts can run out of. "hosts" means the separate hosts that etcd anti-affinity requires. */
 export type HostResource = "vcpu" | "memoryGiB" | "storageGB" | "objectTB" | "hosts";
 
-/** What machines take of something, and how much of it there is for them with one host down. */
+/** The VMs' use of one host resource, and the capacity that remains for them with one host down. */
 export interface HostUse {
   readonly of: HostResource;
   readonly used: number;
   readonly capacity: number;
 }
 
-export const filled = ({used, capacity}: HostUse) => used / (capacity || 1e-9);
+/** Returns the use of a host resource as a fraction of its capacity. */
+export const filled = ({used, capacity}: HostUse): number => used / (capacity || 1e-9);
 
-/** Whether the machines of a plan fit the hosts one has, in the region where they fit worst. */
+/** The result of fitting a plan's VMs on existing hosts. For a whole plan, it describes the region that fits worst. */
 export interface OwnHosts {
   readonly region: string;
-  /** 0 where the scenario only says what is free on them. */
+  /** The number of hosts in the region, or 0 if the scenario gives only their free capacity. */
   readonly hosts: number;
-  /** Those of all regions that have machines. */
+  /** The number of hosts in all regions that run VMs. */
   readonly hostsInAll: number;
-  /** What the hosts of all regions have free for machines when one of each is lost: in GiB and GB; null for disks of which nobody said the size. */
+  /**
+   * The capacity for VMs in all regions, with one host down in each. `storageGB` is `null` if no disk size is given.
+   */
   readonly free: {readonly vcpu: number; readonly memoryGiB: number; readonly storageGB: number | null};
-  /** Of each thing whose size somebody said. */
+  /** The use and capacity of each resource whose size the scenario gives. */
   readonly uses: readonly HostUse[];
   readonly fits: boolean;
-  /** Whether everything still runs when a host is lost. */
+  /** Whether all VMs still fit with one host down. */
   readonly fitsWithOneLost: boolean;
-  /** Hosts that it takes with one to lose: those that are there, and more of their largest size. */
+  /** The number of hosts required for N+1: the existing hosts plus additional hosts of the largest existing size. */
   readonly needed: number;
-  /** How many of them are missing, in all regions. */
+  /** The number of hosts to add, summed over all regions. */
   readonly more: number;
-  /** What there is too little of: "memory"; "" where they fit with one host lost. */
+  /** The name of the resource that falls short, such as "memory", or "" if the VMs fit with one host down. */
   readonly lack: string;
-  /** Whether their disks hold the object storage as well, in every region; not where nobody said how large they are. */
+  /** Whether the hosts' disks also hold the object storage in every region. It never fits on disks of unknown size. */
   readonly objectsFit: boolean;
-  /** What one more host costs. */
+  /** The price of one additional host in USD. */
   readonly usd: number;
 }
 
-type Hosted = Parameters<typeof objectsCarried>[1] & {readonly bought?: Bought};
+type HostedPlan = HostedStoragePlan & {readonly bought?: Bought};
 
-/** Whether machines run on hosts that are there, of which the scenario says what they are or what is free on them. */
+/** Returns whether the scenario uses existing hosts and gives their sizes or free capacity. */
 export function hasKnownHosts({priceBook, hosts, ownHosts, free}: Scenario): boolean {
   return priceBook === "onprem" && hosts === "existing" && Object.keys({...ownHosts, ...free}).length > 0;
 }
 
-/** Undefined where the scenario names no hosts, or where they do not run the machines. */
-export function checkExistingHostFit(plan: Hosted, catalog: Catalog): OwnHosts | undefined {
-  const judged = ownHostsIn(plan, catalog);
-  const worst = greatest(judged, ({more, fitsWithOneLost}) => more + Number(!fitsWithOneLost));
+/** Checks whether a plan fits on the existing hosts. Returns `undefined` if the scenario describes or uses none. */
+export function checkExistingHostFit(plan: HostedPlan, catalog: Catalog): OwnHosts | undefined {
+  const regionFits = ownHostsIn(plan, catalog);
+  const worst = greatest(regionFits, ({more, fitsWithOneLost}) => more + Number(!fitsWithOneLost));
   if (!worst) return undefined;
   return {
     ...worst,
-    hostsInAll: sum(judged, ({hosts}) => hosts),
+    hostsInAll: sum(regionFits, ({hosts}) => hosts),
     free: {
-      vcpu: sum(judged, ({free}) => free.vcpu),
-      memoryGiB: sum(judged, ({free}) => free.memoryGiB),
-      storageGB: worst.free.storageGB === null ? null : sum(judged, ({free}) => free.storageGB ?? 0)
+      vcpu: sum(regionFits, ({free}) => free.vcpu),
+      memoryGiB: sum(regionFits, ({free}) => free.memoryGiB),
+      storageGB: worst.free.storageGB === null ? null : sum(regionFits, ({free}) => free.storageGB ?? 0)
     },
-    more: sum(judged, ({more}) => more),
-    objectsFit: judged.every(({objectsFit}) => objectsFit)
+    more: sum(regionFits, ({more}) => more),
+    objectsFit: regionFits.every(({objectsFit}) => objectsFit)
   };
 }
 
-/** Each region by itself, with so many hosts `added` to those that the scenario names. */
-export function ownHostsIn(plan: Hosted, catalog: Catalog, added: ReadonlyMap<string, number> = new Map()): OwnHosts[] {
+/** Checks each region's VMs against its existing hosts, plus the number of hosts that `added` gives for the region. */
+export function ownHostsIn(
+  plan: HostedPlan,
+  catalog: Catalog,
+  added: ReadonlyMap<string, number> = new Map()
+): OwnHosts[] {
   const {scenario} = plan;
   const pricing = pricingFor(scenario, catalog);
   if (!hasKnownHosts(scenario) || !pricing) return [];
-  const [largest = evaluateAsNumbers(() => ownSize({}, pricing)), ...smaller] = sizesIn(scenario.ownHosts)
-    .map((size) => evaluateAsNumbers(() => ownSize(size, pricing)))
-    .sort((a, b) => b.whole.memoryGiB - a.whole.memoryGiB || b.whole.cores - a.whole.cores);
-  const judge = Object.keys(scenario.free).length ? onWhatIsFree : onWholeHosts;
+
+  const [largest = evaluateAsNumbers(() => describeHostGroup({}, pricing)), ...smaller] = sizesIn(scenario.ownHosts)
+    .map((size) => evaluateAsNumbers(() => describeHostGroup(size, pricing)))
+    .sort((a, b) => b.installed.memoryGiB - a.installed.memoryGiB || b.installed.cores - a.installed.cores);
+  const checkFit = Object.keys(scenario.free).length ? checkFreeCapacity : checkPacking;
+
   return scenario.regions.flatMap(({name: region}) => {
     const load = loadIn(region, plan, pricing);
     if (!load.vms.length) return [];
-    const {count, uses, ...verdict} = judge(load, added.get(region) ?? 0, [largest, ...smaller], scenario);
+
+    const {count, uses, ...verdict} = checkFit(load, added.get(region) ?? 0, [largest, ...smaller], scenario);
     const capacity = (resource: HostResource) => uses.find(({of}) => of === resource)?.capacity;
     const storageGB = capacity("storageGB") ?? null;
-    const apart = uses.find(({of, used, capacity}) => of === "hosts" && used > capacity);
-    const short = !verdict.fitsWithOneLost && (apart ?? greatest(uses, filled));
+    const antiAffinityShortage = uses.find(({of, used, capacity}) => of === "hosts" && used > capacity);
+    const shortage = !verdict.fitsWithOneLost && (antiAffinityShortage ?? greatest(uses, filled));
+
     return {
-      ...{region, hosts: count, hostsInAll: count, uses, ...verdict},
+      region,
+      hosts: count,
+      hostsInAll: count,
+      uses,
+      ...verdict,
       free: {vcpu: capacity("vcpu") ?? load.vcpu, memoryGiB: capacity("memoryGiB") ?? load.memoryGiB, storageGB},
       more: verdict.needed - count,
-      lack: short ? formatMessage(catalog, `own-hosts/${short.of}`, {members: short.used}) : "",
+      lack: shortage ? formatMessage(catalog, `own-hosts/${shortage.of}`, {members: shortage.used}) : "",
       objectsFit: load.objectTB === 0 || load.storageGB + 1000 * load.objectTB <= (storageGB ?? 0),
       usd: largest.usd
     };
   });
 }
 
-type Load = ReturnType<typeof loadIn>;
+/** The VMs that run on one region's hosts, and their total resource use. */
+export interface RegionVmLoad {
+  readonly vms: Vm[];
+  readonly vcpu: number;
+  /** The average number of vCPU per physical core, after overcommit. */
+  readonly vcpuOfCore: number;
+  readonly memoryGiB: number;
+  readonly storageGB: number;
+  readonly objectTB: number;
+  /** The size of the largest anti-affinity group. */
+  readonly members: number;
+}
 
-/** The machines that the hosts of a region carry, with their sums; those of the whole fleet stand in the first region. */
-export function loadIn(region: string, plan: Hosted, pricing: Pricing) {
+/** Collects and totals the VMs that run on a region's hosts. The global tier runs in the first region. */
+export function loadIn(region: string, plan: HostedPlan, pricing: Pricing): RegionVmLoad {
   const places = region === plan.scenario.regions[0]?.name ? [region, GLOBAL] : [region];
   const lines = plan.bought?.lines.filter((line) => places.includes(line.region)) ?? [];
   const overcommit = evaluateAsNumbers(() => overcommitOf(pricing));
@@ -136,7 +164,6 @@ export function loadIn(region: string, plan: Hosted, pricing: Pricing) {
   return {
     vms,
     vcpu,
-    /** How many of these vCPU a core carries. */
     vcpuOfCore: vcpu / loadOf(vms, "cores"),
     memoryGiB: loadOf(vms, "memoryGiB"),
     storageGB: Math.round(loadOf(vms, "diskGB")),
@@ -145,117 +172,178 @@ export function loadIn(region: string, plan: Hosted, pricing: Pricing) {
   };
 }
 
-type OwnSize = Evaluated<ReturnType<typeof ownSize>>;
-/** The largest first: hosts that are added are of that size. */
-type OwnSizes = readonly [OwnSize, ...OwnSize[]];
+/** A group of existing hosts of the same size. */
+interface HostGroupValues {
+  readonly hosts: number;
+  /** The percentage of each resource that other workloads already use. */
+  readonly usedPercent: Readonly<Record<HostDimension, number>>;
+  /** Whether the scenario gives the size of the disks. */
+  readonly hasDisk: boolean;
+  /** The size of one host, including the cores and memory that the hypervisor and storage controller reserve. */
+  readonly installed: Readonly<Record<HostDimension, Value>>;
+  /** The capacity of one host that is available to VMs. */
+  readonly allocatable: Host;
+  /** The price of one additional host in USD. */
+  readonly usd: number;
+}
+
+type HostDimension = "cores" | "memoryGiB" | "diskGB";
+type HostGroup = Evaluated<HostGroupValues>;
+/** Host groups ordered from largest to smallest. Additional hosts have the largest size. */
+type HostGroups = readonly [HostGroup, ...HostGroup[]];
 
 /**
- * A host as it is bought and what of it machines may take; sizes not given are the price book's. One more costs what the
- * cheapest server does that is as large.
+ * Describes a group of existing hosts, using the price book for sizes that the scenario omits. An additional host costs
+ * as much as the cheapest server that is at least as large.
  */
-function ownSize(
+function describeHostGroup(
   {hosts = 0, usedPercent = 0, cpuPercent = usedPercent, cores, memoryGiB, diskTB}: Amounts,
   pricing: Pricing
-) {
+): HostGroupValues {
   const sizes = {"onprem/cores": cores, "onprem/memory-gib": memoryGiB, "onprem/disk-tb": diskTB};
   const given = Object.fromEntries(Object.entries(sizes).filter(([, size]) => size !== undefined));
   const prices = {...pricing.scenario.prices, ...given} as Scenario["prices"];
-  const own = {...pricing, scenario: {...pricing.scenario, prices}};
-  const left = hostOf(own);
-  const whole = {
-    cores: costInput("onprem/cores", own),
-    memoryGiB: costInput("onprem/memory-gib", own),
-    diskGB: left.diskGB
+  const customPricing = {...pricing, scenario: {...pricing.scenario, prices}};
+  const allocatable = hostOf(customPricing);
+  const installed = {
+    cores: costInput("onprem/cores", customPricing),
+    memoryGiB: costInput("onprem/memory-gib", customPricing),
+    diskGB: allocatable.diskGB
   };
+
   const input = (name: string, size: string) => Number(serverInput(name, size, pricing));
   const isAsLarge = (size: string) =>
-    input("cores", size) >= Number(whole.cores) && input("memory-gib", size) >= Number(whole.memoryGiB);
+    input("cores", size) >= Number(installed.cores) && input("memory-gib", size) >= Number(installed.memoryGiB);
   const size =
-    given["onprem/cores"] && least(serverSizes(pricing).filter(isAsLarge), (one) => input("server-usd", one));
-  const used = {cores: cpuPercent, memoryGiB: usedPercent, diskGB: usedPercent};
-  return {hosts, used, hasDisk: diskTB !== undefined, whole, left, usd: input("server-usd", size || "")};
+    given["onprem/cores"] &&
+    least(serverSizes(pricing).filter(isAsLarge), (serverSize) => input("server-usd", serverSize));
+
+  return {
+    hosts,
+    usedPercent: {cores: cpuPercent, memoryGiB: usedPercent, diskGB: usedPercent},
+    hasDisk: diskTB !== undefined,
+    installed,
+    allocatable,
+    usd: input("server-usd", size || "")
+  };
 }
 
-/** Nothing is taken off what somebody says is free. Each host that is added brings all that it has for machines. */
-function onWhatIsFree(load: Load, added: number, [{left}]: OwnSizes, {free}: Scenario) {
+/** Compares the load with the free capacity that the user entered. Each added host adds its allocatable capacity. */
+function checkFreeCapacity(load: RegionVmLoad, added: number, [{allocatable}]: HostGroups, {free}: Scenario) {
   const given = [
-    {of: "vcpu", used: load.vcpu, free: free.vcpu, each: Math.floor(left.cores * load.vcpuOfCore)},
-    {of: "memoryGiB", used: load.memoryGiB, free: free.memoryGiB, each: left.memoryGiB},
-    {of: "storageGB", used: load.storageGB, free: free.diskTB && 1000 * free.diskTB, each: Math.floor(left.diskGB)},
+    {of: "vcpu", used: load.vcpu, free: free.vcpu, each: Math.floor(allocatable.cores * load.vcpuOfCore)},
+    {of: "memoryGiB", used: load.memoryGiB, free: free.memoryGiB, each: allocatable.memoryGiB},
+    {
+      of: "storageGB",
+      used: load.storageGB,
+      free: free.diskTB && 1000 * free.diskTB,
+      each: Math.floor(allocatable.diskGB)
+    },
     {of: "hosts", used: load.members, free: free.hosts, each: 1}
   ] as const;
+
   const known = given.flatMap(({free, ...use}) =>
     free === undefined ? [] : {...use, capacity: free + added * use.each}
   );
+
   const missing = known.map(({used, capacity, each}) => (used > capacity ? Math.ceil((used - capacity) / each) : 0));
-  const [count, more] = [(free.hosts ?? 0) + added, Math.max(0, ...missing)];
+  const count = (free.hosts ?? 0) + added;
+  const extraHosts = Math.max(0, ...missing);
   const uses = known.map(({of, used, capacity}): HostUse => ({of, used, capacity}));
-  return {count, uses, fits: !more, fitsWithOneLost: !more, needed: more < MOST_HOSTS ? count + more : count};
+  return {
+    count,
+    uses,
+    fits: !extraHosts,
+    fitsWithOneLost: !extraHosts,
+    needed: extraHosts < MAX_HOSTS ? count + extraHosts : count
+  };
 }
 
-const MOST_HOSTS = 5_000;
+const MAX_HOSTS = 5_000;
 
-/** What each host has for machines where the load of others fills all alike: with some added, and one of a size `lost`. */
-function roomOn(sizes: OwnSizes, added: number, lost?: OwnSize): Hosts[] {
-  const standing = (size: OwnSize) => size.hosts + (size === sizes[0] ? added : 0) - Number(size === lost);
-  const freeOf = (of: keyof OwnSize["whole"]) => {
-    const weight = ({whole}: OwnSize) => whole[of] / (sizes[0].whole[of] || 1);
-    const taken = sum(sizes, (size) => size.hosts * size.used[of] * weight(size)) / 100;
-    return Math.max(0, 1 - taken / (sum(sizes, (size) => standing(size) * weight(size)) || 1));
+/**
+ * Returns the capacity that each host has for the plan's VMs, assuming that other workloads spread evenly over all
+ * hosts.
+ *
+ * @param added the number of additional hosts of the largest size
+ * @param lost the group in which one host is down
+ */
+function computeAvailableCapacity(sizes: HostGroups, added: number, lost?: HostGroup): Hosts[] {
+  const countRunning = (size: HostGroup) => size.hosts + (size === sizes[0] ? added : 0) - Number(size === lost);
+  const freeFraction = (dimension: HostDimension) => {
+    const weight = ({installed}: HostGroup) => installed[dimension] / (sizes[0].installed[dimension] || 1);
+    const used = sum(sizes, (size) => size.hosts * size.usedPercent[dimension] * weight(size)) / 100;
+    return Math.max(0, 1 - used / (sum(sizes, (size) => countRunning(size) * weight(size)) || 1));
   };
+
   return sizes.map((size) => {
-    const most = (of: keyof OwnSize["whole"]) => Math.min(size.left[of], size.whole[of] * freeOf(of));
+    const available = (dimension: HostDimension) =>
+      Math.min(size.allocatable[dimension], size.installed[dimension] * freeFraction(dimension));
     return {
-      ...size.left,
-      hosts: standing(size),
-      cores: most("cores"),
-      memoryGiB: most("memoryGiB"),
-      diskGB: most("diskGB")
+      ...size.allocatable,
+      hosts: countRunning(size),
+      cores: available("cores"),
+      memoryGiB: available("memoryGiB"),
+      diskGB: available("diskGB")
     };
   });
 }
 
-/** Machines are packed onto hosts, of which any one may be lost: that with most memory need not have most cores. */
-function onWholeHosts(load: Load, added: number, sizes: OwnSizes) {
+/**
+ * Packs the VMs and tests the loss of each host size, because the host with the most memory may not have the most
+ * cores.
+ */
+function checkPacking(load: RegionVmLoad, added: number, sizes: HostGroups) {
   const [{hasDisk}] = sizes;
   const vms = hasDisk ? load.vms : load.vms.map((vm) => ({...vm, diskGB: 0}));
-  const anywhere = vms.map((vm) => ({...vm, group: null})); // members of one etcd may share a host until the lost one is back
-  const isEnough = (more: number) =>
-    fitOn(vms, roomOn(sizes, more)) && sizes.every((lost) => fitOn(anywhere, roomOn(sizes, more, lost)));
-  const [count, rooms] = [sum(sizes, ({hosts}) => hosts) + added, roomOn(sizes, added)];
+  // etcd members may share a host until the failed host is back.
+  const withoutAntiAffinity = vms.map((vm) => ({...vm, group: null}));
+  const isEnough = (extraHosts: number) =>
+    fitOn(vms, computeAvailableCapacity(sizes, extraHosts)) &&
+    sizes.every((lost) => fitOn(withoutAntiAffinity, computeAvailableCapacity(sizes, extraHosts, lost)));
+
+  // Find the smallest number of additional hosts that gives N+1.
+  const count = sum(sizes, ({hosts}) => hosts) + added;
+  const available = computeAvailableCapacity(sizes, added);
   const fitsWithOneLost = isEnough(added);
-  const larger = fitsWithOneLost ? [] : range(1, MOST_HOSTS);
-  const missing = larger[bisector((more: number) => Number(isEnough(added + more))).left(larger, 1)] ?? 0;
-  const left = sizes.flatMap((lost) => usesOn(roomOn(sizes, added, lost), load));
+  const extraCounts = fitsWithOneLost ? [] : range(1, MAX_HOSTS);
+  const missing =
+    extraCounts[bisector((extraHosts: number) => Number(isEnough(added + extraHosts))).left(extraCounts, 1)] ?? 0;
+
+  // Report each resource after the host failure that reduces it the most.
+  const usesAfterFailure = sizes.flatMap((lost) => usesOn(computeAvailableCapacity(sizes, added, lost), load));
   const worst = rollup(
-    left,
+    usesAfterFailure,
     (uses) => least(uses, ({capacity}) => capacity) ?? [],
     ({of}) => of
   );
-  const apart = vms.flatMap((vm): HostUse | [] => {
-    const capacity = sum(rooms, (room) => (misfit(vm, room) ? 0 : room.hosts)) || count; // where none holds it, a size is short
+  const antiAffinityShortages = vms.flatMap((vm): HostUse | [] => {
+    // If no host is large enough for the VM, the shortage is in host size, not in the number of hosts.
+    const capacity = sum(available, (hostGroup) => (misfit(vm, hostGroup) ? 0 : hostGroup.hosts)) || count;
     return vm.group !== null && vm.count > capacity ? {of: "hosts", used: vm.count, capacity} : [];
   });
-  const uses = [...worst.values(), greatest(apart, filled) ?? []]
+  const uses = [...worst.values(), greatest(antiAffinityShortages, filled) ?? []]
     .flat()
     .filter(({of}) => hasDisk || of !== "storageGB");
-  return {count, uses, fits: fitOn(vms, rooms), fitsWithOneLost, needed: count + missing};
+  return {count, uses, fits: fitOn(vms, available), fitsWithOneLost, needed: count + missing};
 }
 
-export function usesOn(sizes: readonly Hosts[], load: Load): HostUse[] {
-  const all = (of: keyof HostSize) => sum(sizes, (size) => size.hosts * size[of]);
+/** Compares a region's VM load with the total vCPU, memory and storage of a set of hosts. */
+export function usesOn(sizes: readonly Hosts[], load: RegionVmLoad): HostUse[] {
+  const total = (dimension: keyof HostSize) => sum(sizes, (size) => size.hosts * size[dimension]);
   return [
-    {of: "vcpu", used: load.vcpu, capacity: Math.floor(all("cores") * load.vcpuOfCore + 1e-9)},
-    {of: "memoryGiB", used: load.memoryGiB, capacity: Math.floor(all("memoryGiB"))},
-    {of: "storageGB", used: load.storageGB, capacity: Math.floor(all("diskGB"))}
+    {of: "vcpu", used: load.vcpu, capacity: Math.floor(total("cores") * load.vcpuOfCore + 1e-9)},
+    {of: "memoryGiB", used: load.memoryGiB, capacity: Math.floor(total("memoryGiB"))},
+    {of: "storageGB", used: load.storageGB, capacity: Math.floor(total("diskGB"))}
   ];
 }
 
-export function ownHostsWords(own: OwnHosts, catalog: Catalog): string {
-  const {hosts, hostsInAll, fits, fitsWithOneLost, more, lack, objectsFit, free, usd} = own;
+/** Describes in a sentence or two whether the plan fits on the existing hosts, and what is missing if it does not. */
+export function ownHostsWords(fit: OwnHosts, catalog: Catalog): string {
+  const {hosts, hostsInAll, fits, fitsWithOneLost, more, lack, objectsFit, free, usd} = fit;
   const verdict = fitsWithOneLost ? "safe" : fits ? "full" : "short";
   const inAll = hostsInAll > hosts && hostsInAll;
-  const said = formatMessage(catalog, `own-hosts/${verdict}`, {hosts, inAll, lack, more, usd: more * usd});
+  const sentence = formatMessage(catalog, `own-hosts/${verdict}`, {hosts, inAll, lack, more, usd: more * usd});
   const isKnown = free.storageGB !== null;
-  return objectsFit ? said : `${said} ${formatMessage(catalog, "own-hosts/objects", {isKnown})}`;
+  return objectsFit ? sentence : `${sentence} ${formatMessage(catalog, "own-hosts/objects", {isKnown})}`;
 }

@@ -1,8 +1,10 @@
+// Converts BOM lines to VMs and bin-packs them onto on-premises hosts, respecting CPU overcommit and anti-affinity.
+
 import {max, sum} from "d3-array";
 import type {Role} from "../catalog/vocabulary.js";
 import {product} from "../engine/common-formulas.js";
 import {type Bound, fixedRange, type Range} from "../engine/estimates.js";
-import {formula} from "../engine/formula.js";
+import {type Formula, formula} from "../engine/formula.js";
 import {
   branchOn,
   branchOnFields,
@@ -28,16 +30,16 @@ import {
 } from "./pricing.js";
 import type {Host} from "./servers.js";
 
-const MOST_PARTS = 100;
+const MAX_PARTS = 100;
 
-const critical: readonly Role[] = ["control-plane", "etcd", "fleet-control-plane", "federation-controller"];
+const criticalRoles: readonly Role[] = ["control-plane", "etcd", "fleet-control-plane", "federation-controller"];
 
-/** Roles that are control planes or hold an etcd: no shared cores, and no two of their nodes on one host. */
+/** Returns whether a role runs a control plane or etcd, and so needs dedicated cores and host anti-affinity. */
 export function isCritical(role: Role): boolean {
-  return critical.includes(role);
+  return criticalRoles.includes(role);
 }
 
-/** What the guide gives as a cluster in one: it runs on several machines as well as on one. */
+/** Returns whether a role's VM can be split into smaller VMs. The guide sizes these roles as a whole cluster. */
 export function isDivisible(role: Role): boolean {
   return role === "central-observability" || role === "regional-observability";
 }
@@ -46,33 +48,44 @@ export function isObjectStorage({role}: Pick<BillLineValues, "role">): boolean {
   return role === "object-storage";
 }
 
-/** Whether object storage is paid for elsewhere, by the TB; without a price of one it stands on the hosts. */
+/** Returns whether object storage is bought separately by the TB. Without a price per TB, it runs on the hosts. */
 export function isObjectStorageElsewhere(pricing: Pricing): boolean {
   return branchOn((usd) => usd > 0, costInput("onprem/object-usd-per-tb-month", pricing));
 }
 
-export function overcommitOf(pricing: Pricing) {
+/** The number of vCPU that share one physical core. */
+export interface CpuOvercommitRatios {
+  /** The ratio for etcd and control plane VMs. */
+  readonly critical: Value;
+  /** The ratio for all other VMs. */
+  readonly other: Value;
+}
+
+/** Looks up the CPU overcommit ratios in the price book and the scenario's overrides. */
+export function overcommitOf(pricing: Pricing): CpuOvercommitRatios {
   return {critical: costInput("onprem/overcommit-etcd", pricing), other: costInput("onprem/overcommit", pricing)};
 }
 
-/** The cores that the vCPU of a machine take: etcd and control planes share none, and pods beside them do. */
+/**
+ * Converts a VM's vCPU to physical cores. etcd and control planes have their own overcommit ratio; other pods do not.
+ */
 export function coresOf(
   {role, unsharedVcpu}: {readonly role: Role; readonly unsharedVcpu?: number | undefined},
   vcpu: number,
   {critical, other}: Evaluated<HostSetting>["overcommit"]
 ): number {
-  const alone = isCritical(role) ? Math.min(vcpu, unsharedVcpu ?? vcpu) : 0;
-  return alone / critical + (vcpu - alone) / other;
+  const dedicatedVcpu = isCritical(role) ? Math.min(vcpu, unsharedVcpu ?? vcpu) : 0;
+  return dedicatedVcpu / critical + (vcpu - dedicatedVcpu) / other;
 }
 
-/** The machines of a line at a bound. What no host is large enough for is split into equal parts where it is a cluster itself. */
+/** Builds the VMs of a BOM line at one bound. A divisible VM that is too large for a host is split into equal parts. */
 export function machineOn(line: SizedLine, bound: Bound, {host, overcommit}: Evaluated<HostSetting>): Vm {
   const {id, role} = line;
   const {vcpu, memoryGiB, storageGB, nodes, count, iops} = sizeAt(line, bound);
   const isObjects = isObjectStorage({role});
   const cores = isObjects ? 0 : coresOf(line, vcpu, overcommit);
   const isOnDrives = host.drivesGB > 0 && isObjects;
-  const parts = isDivisible(role) ? partsFor(cores, memoryGiB, host) : 1;
+  const parts = isDivisible(role) ? countParts(cores, memoryGiB, host) : 1;
   return {
     id,
     group: isCritical(role) ? id : null,
@@ -85,72 +98,91 @@ export function machineOn(line: SizedLine, bound: Bound, {host, overcommit}: Eva
   };
 }
 
-/** The fewest equal parts that fit a host; one where hosts are too small for any sensible number. */
-function partsFor(cores: number, memoryGiB: number, host: HostSize): number {
-  const parts = Math.max(1, hostsFor(cores, host.cores), hostsFor(memoryGiB, host.memoryGiB));
-  return parts <= MOST_PARTS ? parts : 1;
+/** Returns the fewest equal parts that each fit on a host, or 1 if that would take an unreasonable number. */
+function countParts(cores: number, memoryGiB: number, host: HostSize): number {
+  const parts = Math.max(1, countHostsForLoad(cores, host.cores), countHostsForLoad(memoryGiB, host.memoryGiB));
+  return parts <= MAX_PARTS ? parts : 1;
 }
 
-export type Hosted = ReturnType<typeof hostedLines>[number];
+/** The BOM lines that run on one region's hosts. */
+export interface Hosted {
+  readonly region: string;
+  readonly lines: BillLineValues[];
+  /** The lines whose VMs are too large for a host, and so have no price. */
+  readonly unpriced: Unpriced[];
+}
 
-/** The bill by the region whose hosts carry it, in the order of the fleet's regions. */
-export function hostedLines(bill: readonly BillLineValues[], host: Host, pricing: Pricing) {
+/** Groups BOM lines by the region whose hosts run them, in the fleet's region order. */
+export function hostedLines(bill: readonly BillLineValues[], host: Host, pricing: Pricing): Hosted[] {
   const setting = hostSettingOf(host, pricing);
   return pricing.scenario.regions.map(({name: region}, index) => {
-    const unpriced = (lineId: string, wrong: MessageParams): Unpriced => {
-      const message = formatMessage(pricing.catalog, "unpriced/host", {line: lineId, end: "", ...wrong});
+    const unpriced = (lineId: string, oversize: MessageParams): Unpriced => {
+      const message = formatMessage(pricing.catalog, "unpriced/host", {line: lineId, end: "", ...oversize});
       return {lineId, region, message, field: "prices"};
     };
-    const there = linesIn(bill, region, index === 0, pricing);
-    // A simulated VM that outgrows the plan's server still counts with its load: a larger server would be bought for it.
-    if (pricing.book.packing) return {region, lines: there, unpriced: []};
-    const judged = there.map((line) => ({line, wrong: wrongOf(line, setting)}));
+    const regionLines = linesIn(bill, region, index === 0, pricing);
+    // A simulated VM that outgrows the plan's server still counts with its load: a larger server would be bought for
+    // it.
+    if (pricing.book.packing) return {region, lines: regionLines, unpriced: []};
+
+    const checked = regionLines.map((line) => ({line, wrong: findOversize(line, setting)}));
     return {
       region,
-      lines: judged.flatMap(({line, wrong}) => (wrong === undefined ? [line] : [])),
-      unpriced: judged.flatMap(({line, wrong}) => (wrong === undefined ? [] : [unpriced(line.id, wrong)]))
+      lines: checked.flatMap(({line, wrong: oversize}) => (oversize === undefined ? [line] : [])),
+      unpriced: checked.flatMap(({line, wrong: oversize}) =>
+        oversize === undefined ? [] : [unpriced(line.id, oversize)]
+      )
     };
   });
 }
 
-/** What of hosts decides which machines fit them: the host's size, and how many vCPU share a core. */
-export function hostSettingOf({cores, memoryGiB, diskGB, drivesGB, iops}: Host, pricing: Pricing) {
+/** The host properties that determine which VMs fit: its capacity and the CPU overcommit ratios. */
+export interface HostSetting {
+  readonly host: Omit<Host, "watts">;
+  readonly overcommit: CpuOvercommitRatios;
+}
+
+/** Combines a host's capacity with the CPU overcommit ratios. */
+export function hostSettingOf({cores, memoryGiB, diskGB, drivesGB, iops}: Host, pricing: Pricing): HostSetting {
   return {host: {cores, memoryGiB, diskGB, drivesGB, iops}, overcommit: overcommitOf(pricing)};
 }
 
-export type HostSetting = ReturnType<typeof hostSettingOf>;
-
-/** Why no host is large enough for a line, or undefined where it fits. What fits at its high end fits at all. */
-const wrongOf = memoizeByLineSize((own, setting: HostSetting): MessageParams | undefined => {
-  const numbers = {line: sizedLine(own), setting};
-  const wrongAt = ({line, setting}: Evaluated<typeof numbers>, bound: Bound) =>
+/** Describes why a line's VMs are too large for a host. Returns `undefined` if they fit even at the high bound. */
+const findOversize = memoizeByLineSize((billLine, setting: HostSetting): MessageParams | undefined => {
+  const numbers = {line: sizedLine(billLine), setting};
+  const oversizeAt = ({line, setting}: Evaluated<typeof numbers>, bound: Bound) =>
     misfit(machineOn(line, bound, setting), setting.host);
-  if (branchOnFields(numbers, (all) => !wrongAt(all, "high"))) return undefined;
+  if (branchOnFields(numbers, (all) => !oversizeAt(all, "high"))) return undefined;
   const shown = shownNumbers(numbers);
-  return wrongAt(shown, "plan") ?? {...wrongAt(shown, "high"), end: "high"};
+  return oversizeAt(shown, "plan") ?? {...oversizeAt(shown, "high"), end: "high"};
 });
 
-/** The lines of a region that stand on hosts; those of the fleet layer stand in the first. */
-export function linesIn(bill: readonly BillLineValues[], region: string, isFirst: boolean, pricing: Pricing) {
-  const there = bill.filter((line) => line.region === region || (isFirst && line.region === GLOBAL));
-  const isElsewhere = there.some(isObjectStorage) && isObjectStorageElsewhere(pricing);
-  return isElsewhere ? there.filter((line) => !isObjectStorage(line)) : there;
+/** Returns the BOM lines that run on a region's hosts. The global tier runs in the first region. */
+export function linesIn(
+  bill: readonly BillLineValues[],
+  region: string,
+  isFirst: boolean,
+  pricing: Pricing
+): BillLineValues[] {
+  const regionLines = bill.filter((line) => line.region === region || (isFirst && line.region === GLOBAL));
+  const isExternal = regionLines.some(isObjectStorage) && isObjectStorageElsewhere(pricing);
+  return isExternal ? regionLines.filter((line) => !isObjectStorage(line)) : regionLines;
 }
 
-/** Nobody creates a virtual machine of 7 vCPU and 17 GiB: vCPU come in pairs, the threads of a core. */
+/** VMs get vCPU in pairs, because a core has two threads. */
 const VCPU_STEP = 2;
-/** Sizes of clouds are multiples of 4 GiB but for the smallest; own hardware is planned alike. */
+/** All but the smallest cloud instances have a multiple of 4 GiB, so on-premises VMs use the same step. */
 const GIB_STEP = 4;
 
 /**
- * A line with the sizes of the virtual machines that one creates for it on own hardware. Those that keep no data have a disk
- * for their system; the disks of the others have room for it.
+ * Rounds a BOM line up to realistic on-premises VM sizes. Stateless VMs get a boot disk, while the data disks of other
+ * VMs already include space for the operating system.
  */
 export function createdMachines(line: BillLineValues, pricing: Pricing): BillLineValues {
-  return isObjectStorage(line) ? withObjectDisk(line) : {...line, ...createdSizes(line, pricing)};
+  return isObjectStorage(line) ? withObjectDisk(line) : {...line, ...computeVmSizes(line, pricing)};
 }
 
-const createdSizes = memoizeByLineSize((line, {catalog}: Pricing) => {
+const computeVmSizes = memoizeByLineSize((line, {catalog}: Pricing) => {
   const total = (label: string, unit: string, each: Range<Value>) =>
     figure(label, unit, product, unitsOfLine(line), each);
   const vcpu = figure("vCPU per VM", "vCPU", vcpuOfPart(1), line.vcpu);
@@ -168,7 +200,7 @@ const createdSizes = memoizeByLineSize((line, {catalog}: Pricing) => {
   };
 });
 
-/** Object storage with the disk that it takes of hosts; other lines as they are. */
+/** Gives an object storage line the host disk space that it occupies. Other lines are returned unchanged. */
 export function withObjectDisk(line: BillLineValues): BillLineValues {
   const {objectTB, total} = line;
   if (!objectTB) return line;
@@ -178,93 +210,102 @@ export function withObjectDisk(line: BillLineValues): BillLineValues {
   return {...line, instances, storageGB, total: {...total, storageGB}};
 }
 
+/** Returns whether a BOM line needs a data disk. */
 export function keepsData({storageGB}: Pick<BillLineValues, "storageGB">): boolean {
   return branchOn((gb) => gb > 0, storageGB.high);
 }
 
-/** A size up to the next whole step; where a unit is split over hosts, that of each part. */
+/** Builds a formula that rounds a size up to a multiple of `step`, after dividing it into `parts` equal VMs. */
 function roundUpToStep(step: number, parts: number) {
   return formula(`${step} × ceil(${parts === 1 ? "{required}" : `{required} / ${parts}`} / ${step})`);
 }
 
-export const vcpuOfPart = (parts: number) => roundUpToStep(VCPU_STEP, parts);
-export const memoryOfPart = (parts: number) => roundUpToStep(GIB_STEP, parts);
+/** Builds the formula for the vCPU of each VM when a node is split into `parts` VMs, rounded up to an even number. */
+export const vcpuOfPart = (parts: number): Formula => roundUpToStep(VCPU_STEP, parts);
 
-/** What decides the number of hosts, in the order that decides between equal needs; disks by capacity or by IOPS. */
+/** Builds the formula for the memory of each VM when a node is split into `parts` VMs, in multiples of 4 GiB. */
+export const memoryOfPart = (parts: number): Formula => roundUpToStep(GIB_STEP, parts);
+
+/** The constraints that can determine the host count, in tie-breaking order. "disk" covers both capacity and IOPS. */
 const hostReasons = ["cpu", "memory", "disk", "anti-affinity"] as const;
 export type HostReason = (typeof hostReasons)[number];
 
-/** With more hosts than these, one is few per cent of them, and to look for the emptiest each time takes long. */
-const MOST_SPREAD = 30;
-/** Machines are spread one by one. */
-const MOST_SPREAD_MACHINES = 5_000;
+/** Above this many hosts, spreading VMs is slow, and saving one host changes the total by only a few percent. */
+const MAX_SPREAD_HOSTS = 30;
+/** Spreading places VMs one at a time, so it is skipped above this many VMs. */
+const MAX_SPREAD_VMS = 5_000;
 
-type Packing = ReturnType<typeof packHosts>;
-
-/**
- * Packs virtual machines onto equal hosts: from what cores, memory, disks and groups ask for on, in steps of one per cent,
- * until they fit. The same machines give the same packing.
- *
- * @throws Error where a host for each machine is not enough: each has to fit an empty one, which `misfit` tells
- */
-export function packHosts(vms: readonly Vm[], host: HostSize) {
-  const {needs, reason} = hostsByLoad(vms, host);
-  const bound = needs[reason];
-  const sorted = largestFirst(vms, host);
-  const machines = vms.reduce((all, {count}) => all + count, 0);
-  const roomsOn = (hosts: number) => placedOn(sorted, host, [{...host, hosts}]);
-  const refuse = () => new Error(`cannot place these VMs on any number of hosts: ${vms.map(({id}) => id).join(", ")}`);
-  if (!Number.isSafeInteger(Math.ceil(machines)) || Object.values(needs).some(Number.isNaN)) throw refuse();
-  let hosts = bound;
-  let rooms = roomsOn(hosts);
-  while (!rooms) {
-    if (hosts >= machines + vms.length) throw refuse();
-    hosts += Math.max(1, Math.ceil(hosts / 100));
-    rooms = roomsOn(hosts);
-  }
-  return {
-    /** Hosts without reserve. */
-    hosts,
-    /** Hosts that each reason alone would ask for; no packing has fewer than the largest. */
-    needs,
-    /** The largest need; of equal ones the first in the order of `hostReasons`. */
-    reason,
-    gaps: hosts - bound,
-    rooms
-  };
+/** The result of packing VMs onto identical hosts. */
+export interface HostPacking extends HostsByLoad {
+  /** The number of hosts, excluding spares. */
+  readonly hosts: number;
+  /** The number of hosts that fragmentation adds to the largest single requirement. */
+  readonly gaps: number;
+  /** The VMs on each host and the capacity that is left. */
+  readonly rooms: readonly HostBin[];
 }
 
+/**
+ * Packs VMs onto identical hosts. It starts with the host count that the total load requires and adds 1% at a time
+ * until the VMs fit. The result is deterministic.
+ *
+ * @throws Error if a VM does not fit on an empty host, which callers can check first with `misfit`
+ */
+export function packHosts(vms: readonly Vm[], host: HostSize): HostPacking {
+  const {needs, reason} = hostsByLoad(vms, host);
+  const lowerBound = needs[reason];
+  const sorted = sortLargestFirst(vms, host);
+  const machines = vms.reduce((total, {count}) => total + count, 0);
+
+  const tryPacking = (hosts: number) => placeWithFallback(sorted, host, [{...host, hosts}]);
+  const createError = () =>
+    new Error(`cannot place these VMs on any number of hosts: ${vms.map(({id}) => id).join(", ")}`);
+  if (!Number.isSafeInteger(Math.ceil(machines)) || Object.values(needs).some(Number.isNaN)) throw createError();
+  let hosts = lowerBound;
+  let bins = tryPacking(hosts);
+  while (!bins) {
+    if (hosts >= machines + vms.length) throw createError();
+    hosts += Math.max(1, Math.ceil(hosts / 100));
+    bins = tryPacking(hosts);
+  }
+
+  return {hosts, needs, reason, gaps: hosts - lowerBound, rooms: bins};
+}
+
+/** A lower bound on the host count, derived from the total load. */
 export interface HostsByLoad {
-  /** How many hosts each resource requires by itself. */
+  /** The number of hosts that each constraint requires by itself. */
   readonly needs: Readonly<Record<HostReason, number>>;
-  /** The resource that requires the most. */
+  /** The constraint that requires the most hosts. Ties go to the first in `hostReasons`. */
   readonly reason: HostReason;
 }
 
 /** Counts the hosts that the total load requires, without packing the VMs. */
 export function hostsByLoad(vms: readonly Vm[], host: HostSize): HostsByLoad {
-  const needs = needsOf(vms, host);
-  const most = Math.max(...hostReasons.map((reason) => needs[reason]));
-  return {needs, reason: hostReasons.find((candidate) => needs[candidate] === most) ?? "cpu"};
+  const needs = countHostsByConstraint(vms, host);
+  const maxHosts = Math.max(...hostReasons.map((reason) => needs[reason]));
+  return {needs, reason: hostReasons.find((candidate) => needs[candidate] === maxHosts) ?? "cpu"};
 }
 
-/** So many hosts of one size. */
+/** A number of hosts that all have the same size. */
 export type Hosts = HostSize & {readonly hosts: number};
 
-/** Whether machines find room on hosts of several sizes, the largest first. Small hosts are filled before large ones. */
+/**
+ * Returns whether VMs fit on hosts of mixed sizes. `sizes` lists the largest first, but small hosts are filled first.
+ */
 export function fitOn(vms: readonly Vm[], sizes: readonly Hosts[]): boolean {
   const [largest] = sizes;
   const hasDisk = loadOf(vms, "diskGB") <= sum(sizes, ({hosts, diskGB}) => (hosts + ROUNDING_ERROR) * diskGB);
-  return Boolean(largest && hasDisk && placedOn(largestFirst(vms, largest), largest, sizes.toReversed()));
+  return Boolean(largest && hasDisk && placeWithFallback(sortLargestFirst(vms, largest), largest, sizes.toReversed()));
 }
 
-function placedOn(vms: readonly Vm[], largest: HostSize, sizes: readonly Hosts[]) {
+function placeWithFallback(vms: readonly Vm[], largest: HostSize, sizes: readonly Hosts[]) {
   const canSpread =
-    sum(sizes, ({hosts}) => hosts) <= MOST_SPREAD && sum(vms, ({count}) => count) <= MOST_SPREAD_MACHINES;
-  return placed(vms, largest, sizes) ?? (canSpread ? placed(vms, largest, sizes, true) : undefined);
+    sum(sizes, ({hosts}) => hosts) <= MAX_SPREAD_HOSTS && sum(vms, ({count}) => count) <= MAX_SPREAD_VMS;
+  return placeVms(vms, largest, sizes) ?? (canSpread ? placeVms(vms, largest, sizes, true) : undefined);
 }
 
-/** What of a machine fits no host, with the most that one has; undefined where all fits. */
+/** Returns the resource in which a VM exceeds an empty host, with the host's maximum, or `undefined` if the VM fits. */
 export function misfit({cores, memoryGiB, diskGB, iops}: Vm, host: HostSize): MessageParams | undefined {
   if (memoryGiB > host.memoryGiB + ROUNDING_ERROR) return {memoryGiB, most: host.memoryGiB};
   if (cores > host.cores + ROUNDING_ERROR) return {cores, most: host.cores};
@@ -272,11 +313,11 @@ export function misfit({cores, memoryGiB, diskGB, iops}: Vm, host: HostSize): Me
   return iops > 0 && host.iops <= 0 ? {iops, most: 0} : undefined;
 }
 
-function hostsFor(load: number, capacity: number): number {
+function countHostsForLoad(load: number, capacity: number): number {
   return load > 0 ? Math.ceil(load / capacity - ROUNDING_ERROR) : 0;
 }
 
-function needsOf(vms: readonly Vm[], host: HostSize): Record<HostReason, number> {
+function countHostsByConstraint(vms: readonly Vm[], host: HostSize): Record<HostReason, number> {
   const load = {cores: 0, memoryGiB: 0, diskGB: 0, drivesGB: 0, iops: 0};
   const groupSizes = new Map<string, number>();
   for (const {count, group, cores, memoryGiB, diskGB, drivesGB, iops} of vms) {
@@ -288,28 +329,29 @@ function needsOf(vms: readonly Vm[], host: HostSize): Record<HostReason, number>
     if (group !== null) groupSizes.set(group, (groupSizes.get(group) ?? 0) + count);
   }
 
-  const by = (size: keyof HostSize) => hostsFor(load[size], host[size]);
+  const hostsFor = (size: keyof HostSize) => countHostsForLoad(load[size], host[size]);
   return {
-    cpu: by("cores"),
-    memory: by("memoryGiB"),
-    disk: Math.max(by("diskGB"), by("drivesGB"), by("iops")),
+    cpu: hostsFor("cores"),
+    memory: hostsFor("memoryGiB"),
+    disk: Math.max(hostsFor("diskGB"), hostsFor("drivesGB"), hostsFor("iops")),
     "anti-affinity": Math.ceil(max(groupSizes.values()) ?? 0)
   };
 }
 
-export const loadOf = (vms: readonly Vm[], size: keyof HostSize) =>
-  vms.reduce((all, vm) => all + vm.count * vm[size], 0);
+/** Sums one resource over all VMs. */
+export const loadOf = (vms: readonly Vm[], size: keyof HostSize): number =>
+  vms.reduce((total, vm) => total + vm.count * vm[size], 0);
 
 /** Returns a number of hosts that no packing of the machines can go below. It is much cheaper than a packing. */
 export function fewestHosts(vms: readonly Vm[], host: HostSize): number {
-  return Math.max(...Object.values(needsOf(vms, host)));
+  return Math.max(...Object.values(countHostsByConstraint(vms, host)));
 }
 
 const MAX_RECENT_PACKINGS = 32;
-const recentPackings: {readonly vms: readonly Vm[]; readonly host: HostSize; readonly packing: Packing}[] = [];
+const recentPackings: {readonly vms: readonly Vm[]; readonly host: HostSize; readonly packing: HostPacking}[] = [];
 
-/** Packs like `packHosts`, but reuses a recent packing of the same sizes: the regions of a large fleet are alike, and so are bounds. */
-export function packedOnce(vms: readonly Vm[], host: HostSize): Omit<Packing, "rooms"> {
+/** Packs VMs like `packHosts`, but caches recent results, because regions and bounds often have the same VMs. */
+export function packedOnce(vms: readonly Vm[], host: HostSize): Omit<HostPacking, "rooms"> {
   const recent = recentPackings.find((other) => isSameSize(other.host, host) && areSameVms(other.vms, vms));
   if (recent) return recent.packing;
 
@@ -337,96 +379,104 @@ function isSameSize(a: HostSize, b: HostSize): boolean {
   );
 }
 
-/** Virtual machines that are alike. Those of a group stand on different hosts. */
+/** A number of identical VMs. VMs with the same anti-affinity `group` must run on different hosts. */
 export interface Vm extends HostSize {
   readonly id: string;
   readonly group: string | null;
   readonly count: number;
 }
 
-/** What a host has for virtual machines, or one of them takes. Disks are pooled: a machine may use those of other hosts as well. */
+/** The resources that a host offers or a VM uses. Disks are pooled, so a VM can also use those of other hosts. */
 export interface HostSize {
   readonly cores: number;
   readonly memoryGiB: number;
   readonly diskGB: number;
-  /** Of object storage on hard drives. */
+  /** The hard drive capacity for object storage, in GB. */
   readonly drivesGB: number;
   readonly iops: number;
 }
 
-/** Sums such as 0.1 + 0.2 are forgiven what the computer adds to them. */
+/** The tolerance for floating-point error in sums such as 0.1 + 0.2. */
 const ROUNDING_ERROR = 1e-9;
 
-function largestFirst(vms: readonly Vm[], host: HostSize): Vm[] {
-  const sizeOf = ({cores, memoryGiB}: Vm) => Math.max(cores / host.cores, memoryGiB / host.memoryGiB);
-  const apart = ({group}: Vm) => Number(group !== null); // of one size, those that must stand apart choose first
+function sortLargestFirst(vms: readonly Vm[], host: HostSize): Vm[] {
+  const relativeSize = ({cores, memoryGiB}: Vm) => Math.max(cores / host.cores, memoryGiB / host.memoryGiB);
+  const hasAntiAffinity = ({group}: Vm) => Number(group !== null); // Among equal sizes, VMs with anti-affinity go first.
   return vms.toSorted(
-    (a, b) => sizeOf(b) - sizeOf(a) || apart(b) - apart(a) || b.cores - a.cores || b.memoryGiB - a.memoryGiB
+    (a, b) =>
+      relativeSize(b) - relativeSize(a) ||
+      hasAntiAffinity(b) - hasAntiAffinity(a) ||
+      b.cores - a.cores ||
+      b.memoryGiB - a.memoryGiB
   );
 }
 
-/** Hosts that carry the same: a plan has millions of machines at most, and few kinds of them. */
-interface Rooms {
+/** A group of hosts that run the same VMs. Grouping keeps packing fast, since even huge plans have few VM sizes. */
+interface HostBin {
   hosts: number;
-  /** What is free on each. */
+  /** The free cores on each host. */
   cores: number;
   memoryGiB: number;
-  /** How many machines of a kind stand on each. */
+  /** The number of VMs of each size on each host. */
   readonly machines: {readonly vm: Vm; readonly each: number}[];
 }
 
-function fitting({hosts, cores, memoryGiB, machines}: Rooms, vm: Vm): number {
-  const most = Math.floor(Math.min((cores + ROUNDING_ERROR) / vm.cores, (memoryGiB + ROUNDING_ERROR) / vm.memoryGiB));
-  if (!(hosts >= 1 && most > 0)) return 0;
-  if (vm.group === null) return most;
+/** Returns how many more copies of a VM fit on one host of a group. */
+function countFittingVms({hosts, cores, memoryGiB, machines}: HostBin, vm: Vm): number {
+  const maxCopies = Math.floor(
+    Math.min((cores + ROUNDING_ERROR) / vm.cores, (memoryGiB + ROUNDING_ERROR) / vm.memoryGiB)
+  );
+  if (!(hosts >= 1 && maxCopies > 0)) return 0;
+  if (vm.group === null) return maxCopies;
   return machines.some((other) => other.vm.group === vm.group) ? 0 : 1;
 }
 
 /** Returns the index of the first of the emptiest hosts that can take a machine, or -1. */
-function findEmptiest(rooms: readonly Rooms[], vm: Vm, host: HostSize): number {
+function findEmptiest(bins: readonly HostBin[], vm: Vm, host: HostSize): number {
   let emptiest = -1;
-  let mostFree = Number.NEGATIVE_INFINITY;
-  for (let index = 0; index < rooms.length; index++) {
-    const room = rooms[index] as Rooms;
-    const free = Math.min(room.cores / host.cores, room.memoryGiB / host.memoryGiB);
-    if (free > mostFree && fitting(room, vm) > 0) {
+  let maxFree = Number.NEGATIVE_INFINITY;
+  for (let index = 0; index < bins.length; index++) {
+    const bin = bins[index] as HostBin;
+    const free = Math.min(bin.cores / host.cores, bin.memoryGiB / host.memoryGiB);
+    if (free > maxFree && countFittingVms(bin, vm) > 0) {
       emptiest = index;
-      mostFree = free;
+      maxFree = free;
     }
   }
   return emptiest;
 }
 
 /**
- * What stands on each host; undefined where a machine finds no room. Machines fill one host after the other, or are spread:
- * three large nodes beside three that must stand apart take three hosts so, and four otherwise.
+ * Assigns VMs to hosts, or returns `undefined` if a VM does not fit. By default it fills one host after another.
+ * Spreading can need fewer hosts: three large VMs and three with anti-affinity then take three hosts instead of four.
  */
-function placed(
+function placeVms(
   vms: readonly Vm[],
   host: HostSize,
   sizes: readonly Hosts[],
-  areSpread = false
-): readonly Rooms[] | undefined {
-  const rooms = sizes.map(({hosts, cores, memoryGiB}): Rooms => ({hosts, cores, memoryGiB, machines: []}));
-  const most = areSpread ? 1 : Number.POSITIVE_INFINITY;
+  shouldSpread = false
+): readonly HostBin[] | undefined {
+  const bins = sizes.map(({hosts, cores, memoryGiB}): HostBin => ({hosts, cores, memoryGiB, machines: []}));
+  const maxPerStep = shouldSpread ? 1 : Number.POSITIVE_INFINITY;
   for (const vm of vms) {
-    let left = vm.count;
-    while (left > 0) {
-      const index = areSpread ? findEmptiest(rooms, vm, host) : rooms.findIndex((room) => fitting(room, vm) > 0);
+    let remaining = vm.count;
+    while (remaining > 0) {
+      const index = shouldSpread ? findEmptiest(bins, vm, host) : bins.findIndex((bin) => countFittingVms(bin, vm) > 0);
       if (index < 0) return undefined;
-      const room = rooms[index] as Rooms;
-      const each = Math.min(fitting(room, vm), left, most);
-      const taken = Math.min(room.hosts, Math.floor(left / each), most);
+      const bin = bins[index] as HostBin;
+      const each = Math.min(countFittingVms(bin, vm), remaining, maxPerStep);
+      const filledHosts = Math.min(bin.hosts, Math.floor(remaining / each), maxPerStep);
 
       // The hosts that take no machine split off and keep their free space.
-      const {hosts, cores, memoryGiB, machines} = room;
-      if (hosts > taken) rooms.splice(index + 1, 0, {hosts: hosts - taken, cores, memoryGiB, machines: [...machines]});
-      room.hosts = taken;
-      room.cores -= each * vm.cores;
-      room.memoryGiB -= each * vm.memoryGiB;
+      const {hosts, cores, memoryGiB, machines} = bin;
+      if (hosts > filledHosts)
+        bins.splice(index + 1, 0, {hosts: hosts - filledHosts, cores, memoryGiB, machines: [...machines]});
+      bin.hosts = filledHosts;
+      bin.cores -= each * vm.cores;
+      bin.memoryGiB -= each * vm.memoryGiB;
       machines.push({vm, each});
-      left -= taken * each;
+      remaining -= filledHosts * each;
     }
   }
-  return rooms;
+  return bins;
 }

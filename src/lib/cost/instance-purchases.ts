@@ -1,3 +1,6 @@
+// Breaks a chosen cloud instance into billable items (compute hours, volume capacity, IOPS and boot disk) and prices
+// them.
+
 import {priceFile} from "../catalog/price-books.js";
 import type {PriceRow} from "../catalog/price-schemas.js";
 import {HOURS_PER_MONTH, MONTHS_PER_YEAR} from "../engine/common-formulas.js";
@@ -20,107 +23,131 @@ import {
 } from "./instances.js";
 import {type CostKind, type CostLineValues, onLine, type Pricing, pricedLine, priceOf} from "./pricing.js";
 
+/** One billable item of a cloud instance, with the formula for its quantity. */
 export interface Purchase {
-  /** What it is of a line: compute, capacity, disk, iops, system; unique in a line, and the last part of the cost line's id. */
+  /**
+   * The item's name, such as "compute", "capacity" or "iops". It is unique per BOM line and ends the cost line's ID.
+   */
   readonly part: string;
   readonly kind: CostKind;
   readonly row: PriceRow;
   readonly offer?: Offer;
+  /** The quantity per node. */
   readonly each: number;
+  /** The formula for the total quantity. Its first operand is the node count. */
   readonly rule: Formula;
+  /** The names of the formula's remaining operands. */
   readonly terms: readonly ("storageGB" | "systemGB" | "iops")[];
 }
 
-/** What a candidate consists of: hours of the instance, and its volumes by tiers of price. Found once for each candidate. */
+/** Lists the billable items of an instance candidate: its hours and its volumes by price tier. The result is cached. */
 export const purchasesOf = memoize(findPurchases, (candidate) => [candidate]);
 
 type Tier = Pick<PriceRow, "above" | "upTo">;
 
-/** How a formula writes what of a quantity falls into a tier of its price. */
-const inTierText = (quantity: string, {above, upTo}: Tier) => {
+/** Returns the formula text for the part of a quantity that falls within a price tier. */
+const formatTierOperand = (quantity: string, {above, upTo}: Tier) => {
   const capped = upTo === null ? quantity : `min(${quantity}, ${upTo})`;
   return above === 0 ? capped : `max(0, ${capped} − ${above})`;
 };
 
-/** So much for each machine, and for each of the equal parts that it is bought in. */
-const forMachines = (parts: number, ...quantity: string[]) =>
+/** Builds a formula that multiplies a quantity by the node count and by the number of instances per node. */
+const perMachineFormula = (parts: number, ...quantity: string[]) =>
   formula(["{instances}", ...(parts === 1 ? [] : [`${parts} parts`]), ...quantity].join(" × "));
 
-export const partText = (name: string, parts: number) => (parts === 1 ? `{${name}}` : `{${name}} / ${parts}`);
+/** Returns the formula text for an operand divided into equal parts, such as "{IOPS} / 2". */
+export const partText = (name: string, parts: number): string => (parts === 1 ? `{${name}}` : `{${name}} / ${parts}`);
 
-/** Whole GiB of a volume, and not below what its type or its IOPS ask for. */
-export const wholeGiB = (atLeast: number, gb: string) => `max(${atLeast}, ceil(${gb} / ${GB_PER_GIB}))`;
+/** Returns the formula text that converts GB to whole GiB and applies a minimum volume size. */
+export const wholeGiB = (minGiB: number, gb: string): string => `max(${minGiB}, ceil(${gb} / ${GB_PER_GIB}))`;
 
 function findPurchases(candidate: Candidate, need: Need, market: Market): Purchase[] {
   const offer = market.offers.find(({shape}) => shape.instance === candidate.instance);
   if (!offer) return [];
+
   const {parts, disk, system} = candidate;
-  const rule = forMachines(parts, `${HOURS_PER_MONTH} h`);
-  const volumeOf = (choice: DiskChoice | null) => market.volumes.find(({name}) => name === choice?.volume);
-  const [volume, boot] = [volumeOf(disk), volumeOf(system)];
+  const rule = perMachineFormula(parts, `${HOURS_PER_MONTH} h`);
+  const findVolume = (choice: DiskChoice | null) => market.volumes.find(({name}) => name === choice?.volume);
+  const volume = findVolume(disk);
+  const boot = findVolume(system);
+
   return [
     {part: "compute", kind: "compute", row: offer.row, offer, each: parts * HOURS_PER_MONTH, rule, terms: []},
-    ...(volume ? volumePurchases(volume, candidate, need) : []),
-    ...(boot && system ? systemPurchases(boot, system, parts) : [])
+    ...(volume ? listDataDiskPurchases(volume, candidate, need) : []),
+    ...(boot && system ? listBootDiskPurchases(boot, system, parts) : [])
   ];
 }
 
-function systemPurchases(volume: PricedVolume, {sizeGiB}: DiskChoice, parts: number): Purchase[] {
+function listBootDiskPurchases(volume: PricedVolume, {sizeGiB}: DiskChoice, parts: number): Purchase[] {
   if (volume.disk.length)
-    return named("system", volume.disk, () => ({each: parts, rule: forMachines(parts), terms: []}));
+    return buildTierPurchases("system", volume.disk, () => ({each: parts, rule: perMachineFormula(parts), terms: []}));
   const size = wholeGiB(volume.volume.minGiB, "{boot disk GB}");
-  return named("system", volume.capacity, (row) => ({
+  return buildTierPurchases("system", volume.capacity, (row) => ({
     each: parts * inTier(sizeGiB, row),
-    rule: forMachines(parts, inTierText(size, row)),
+    rule: perMachineFormula(parts, formatTierOperand(size, row)),
     terms: ["systemGB"]
   }));
 }
 
-function volumePurchases(volume: PricedVolume, {parts, disk}: Candidate, need: Need): Purchase[] {
-  if (volume.disk.length) return named("disk", volume.disk, () => ({each: parts, rule: forMachines(parts), terms: []}));
+function listDataDiskPurchases(volume: PricedVolume, {parts, disk}: Candidate, need: Need): Purchase[] {
+  if (volume.disk.length)
+    return buildTierPurchases("disk", volume.disk, () => ({each: parts, rule: perMachineFormula(parts), terms: []}));
   const size = wholeGiB(leastGiB((need.iops ?? 0) / parts, volume) ?? 0, partText("storage in GB", parts));
-  const capacity = named("capacity", volume.capacity, (row) => ({
+  const capacity = buildTierPurchases("capacity", volume.capacity, (row) => ({
     each: parts * inTier(disk.sizeGiB, row),
-    rule: forMachines(parts, inTierText(size, row)),
+    rule: perMachineFormula(parts, formatTierOperand(size, row)),
     terms: ["storageGB"]
   }));
   if (disk.extraIops === 0) return capacity;
-  const iops = named("iops", volume.iops, (row) => ({
+
+  const iops = buildTierPurchases("iops", volume.iops, (row) => ({
     each: parts * inTier((need.iops ?? 0) / parts, row),
-    rule: forMachines(parts, inTierText(partText("IOPS per instance", parts), row)),
+    rule: perMachineFormula(parts, formatTierOperand(partText("IOPS per instance", parts), row)),
     terms: ["iops"]
   }));
   return [...capacity, ...iops];
 }
 
-/** Tiers beyond the first have their number. */
-function named(
-  part: string,
+/** Builds one purchase for each price tier in use. Tiers after the first get a numbered suffix. */
+function buildTierPurchases(
+  itemName: string,
   rows: readonly PriceRow[],
   purchase: (row: PriceRow) => Omit<Purchase, "part" | "kind" | "row">
 ): Purchase[] {
   return rows
-    .map((row, tier): Purchase => ({part: tier ? `${part}-tier-${tier}` : part, kind: "block", row, ...purchase(row)}))
+    .map(
+      (row, tier): Purchase => ({
+        part: tier ? `${itemName}-tier-${tier}` : itemName,
+        kind: "block",
+        row,
+        ...purchase(row)
+      })
+    )
     .filter(({each}) => each > 0);
 }
 
+/** Returns the number of nodes or workload instances in a BOM line at one bound. */
 export function machinesOf(line: BillLineValues, bound: Bound): Value {
   return unitsOfLine(line)[bound];
 }
 
 /**
- * The cost lines of what is bought for a line of the bill, a part each. A larger bound may buy a larger instance or disk,
- * paid in the same way; a tier of price that a smaller one does not reach has the quantity 0 there, by its own rule.
- * A part that only the high bound buys, such as an extra volume, has a quantity of 0 at the other bounds.
+ * Builds one cost line for each billable item of a BOM line. A higher bound may buy a larger instance or disk with the
+ * same payment option. An item that only the high bound buys, such as an extra volume or a higher price tier, has a
+ * quantity of 0 at the other bounds.
  */
-export function purchaseLines(line: BillLineValues, bought: Range<readonly Purchase[]>, pricing: Pricing) {
-  const parts = new Set([...bought.plan, ...bought.high, ...bought.low].map(({part}) => part));
-  return Array.from(parts, (part) => {
-    const at = (bound: Bound) => bought[bound].find((purchase) => purchase.part === part);
-    const named = (at("plan") ?? at("high") ?? at("low")) as Purchase;
-    const fallback = at("plan") ?? withZeroQuantity(named);
+export function purchaseLines(
+  line: BillLineValues,
+  bought: Range<readonly Purchase[]>,
+  pricing: Pricing
+): CostLineValues[] {
+  const parts = new Set([...bought.plan, ...bought.high, ...bought.low].map(({part: itemName}) => itemName));
+  return Array.from(parts, (itemName) => {
+    const at = (bound: Bound) => bought[bound].find((purchase) => purchase.part === itemName);
+    const template = (at("plan") ?? at("high") ?? at("low")) as Purchase;
+    const fallback = at("plan") ?? withZeroQuantity(template);
     const purchases = eachBound((bound) => at(bound) ?? fallback);
-    return partLine(line, purchases, pricing);
+    return pricePurchase(line, purchases, pricing);
   });
 }
 
@@ -130,20 +157,33 @@ function withZeroQuantity(purchase: Purchase): Purchase {
   return {...purchase, each: 0, rule: zeroQuantity, terms: []};
 }
 
-function partLine(line: BillLineValues, bought: Range<Purchase>, pricing: Pricing): CostLineValues {
-  const {part, kind, row} = bought.plan;
-  const about = {...onLine(line, part, kind), item: row.item, priceId: row.id, unit: row.unit.replace("USD/", "")};
-  const price = unitPriceOf(bought.plan, pricing);
-  const unitPrice = eachBound((bound) => (bought[bound].row === row ? price : unitPriceOf(bought[bound], pricing)));
+function pricePurchase(line: BillLineValues, bought: Range<Purchase>, pricing: Pricing): CostLineValues {
+  const {part: itemName, kind, row} = bought.plan;
+  const identity = {
+    ...onLine(line, itemName, kind),
+    item: row.item,
+    priceId: row.id,
+    unit: row.unit.replace("USD/", "")
+  };
+  const price = computeUnitPrice(bought.plan, pricing);
+  const unitPrice = eachBound((bound) =>
+    bought[bound].row === row ? price : computeUnitPrice(bought[bound], pricing)
+  );
   const quantity = eachBound((bound) => {
     const {row, rule, terms} = bought[bound];
-    const known = {systemGB: systemStorage(pricing.catalog), iops: line.iops, storageGB: line.storageGB[bound]};
-    return figure(row.item, about.unit, rule, machinesOf(line, bound), ...terms.flatMap((term) => known[term] ?? []));
+    const operands = {systemGB: systemStorage(pricing.catalog), iops: line.iops, storageGB: line.storageGB[bound]};
+    return figure(
+      row.item,
+      identity.unit,
+      rule,
+      machinesOf(line, bound),
+      ...terms.flatMap((term) => operands[term] ?? [])
+    );
   });
-  return pricedLine(about, unitPrice, quantity, row, pricing, upfrontOf(bought, unitPrice, quantity));
+  return pricedLine(identity, unitPrice, quantity, row, pricing, computeUpfront(bought, unitPrice, quantity));
 }
 
-function unitPriceOf({row, offer}: Purchase, pricing: Pricing): Value {
+function computeUnitPrice({row, offer}: Purchase, pricing: Pricing): Value {
   const price = priceOf(row, pricing);
   if (!offer?.discounted) return price;
   const {book} = pricing;
@@ -152,8 +192,11 @@ function unitPriceOf({row, offer}: Purchase, pricing: Pricing): Value {
   return figure(label, row.unit)`{price}${price} × (1 − {discount}${discount})`;
 }
 
-/** What is paid at the start of the term, for prices that are paid so; null for others. A bound paid by the month adds nothing. */
-function upfrontOf(bought: Range<Purchase>, unitPrice: Range<Value>, quantity: Range<Value>): Range<Value> | null {
+/**
+ * Returns the USD due at the start of the term, or `null` if the plan pays monthly. A monthly bound uses the plan's
+ * amount.
+ */
+function computeUpfront(bought: Range<Purchase>, unitPrice: Range<Value>, quantity: Range<Value>): Range<Value> | null {
   if (!bought.plan.row.allUpfront) return null;
   return eachBound((end) => {
     const bound = bought[end].row.allUpfront ? end : "plan";

@@ -1,3 +1,6 @@
+// Models one on-premises server: its capacity for VMs, its power draw and its cost lines for depreciation, support,
+// licenses, electricity and rack space.
+
 import type {Catalog} from "../catalog/tables.js";
 import {cents, fractionOf, product, sum} from "../engine/common-formulas.js";
 import {fixedRange, type Range} from "../engine/estimates.js";
@@ -15,69 +18,90 @@ import {
   pricedLine
 } from "./pricing.js";
 
-export type Host = ReturnType<typeof hostOf>;
+/** The capacity that one on-premises host has for VMs, and its power draw. */
+export interface Host {
+  readonly cores: Value;
+  readonly memoryGiB: Value;
+  /** The usable disk space in GB, after replication and the fill limit. */
+  readonly diskGB: Value;
+  /** The usable hard drive space for object storage in GB, or 0 if the host has no hard drives. */
+  readonly drivesGB: Value;
+  readonly iops: Value;
+  readonly watts: Value;
+}
 
-/** What differs between the sizes of servers in a price book; all else is the same for all of them. */
+/** The parameters that differ between server models. All other parameters are shared. */
 const sizedInputs = ["server-usd", "cores", "memory-gib", "disk-tb"] as const;
 
-/**
- * An input of a server: of the size that is named, such as one-socket, or of the first one, whose inputs have no name of a
- * size in their ids.
- */
+/** Returns a cost parameter for a server model such as "one-socket". The default model is "". */
 export function serverInput(name: string, size: string, pricing: Pricing): Value {
-  const isSized = size !== "" && sizedInputs.some((one) => one === name);
+  const isSized = size !== "" && sizedInputs.some((sizedName) => sizedName === name);
   return costInput(`onprem/${isSized ? `${size}/` : ""}${name}`, pricing);
 }
 
 /**
- * The sizes of servers that can be bought. Whoever says what theirs costs or has buys that one, and whoever has some buys
- * more of the same.
+ * Lists the server models that a plan may buy. There is only one if the catalog fixes the model, or if the user
+ * overrides the default server's price or size.
  */
 export function serverSizes({book, scenario}: Pricing): readonly string[] {
   if (book.server !== undefined) return [book.server];
-  const isOwn = sizedInputs.some((name) => {
+  const isCustomized = sizedInputs.some((name) => {
     const id = `onprem/${name}`;
     return (
       Object.hasOwn(scenario.prices, id) || book.host.some((row) => row.id === id && row.source === ownSource.source)
     );
   });
-  if (isOwn) return [""];
+  if (isCustomized) return [""];
   const prices = book.host.filter(({id}) => id.endsWith("/server-usd"));
   return prices.map(({id}) => id.split("/").slice(1, -1).join());
 }
 
-/** The tables for whoever has servers of a size and buys more of the same; made once for each size. */
+/** Returns a catalog that can only buy one server model, so that later purchases match earlier ones. It is cached. */
 export const withServer = memoize((server: string | undefined, catalog: Catalog): Catalog => {
   const {prices} = catalog;
   if (server === undefined || !prices) return catalog;
   return {...catalog, prices: {...prices, server}};
 });
 
-const leftOver = formula("max(0, {total} − {storage controller} − {hypervisor})");
+const allocatableCapacity = formula("max(0, {total} − {storage controller} − {hypervisor})");
 
-/** What disks hold of data, of which each block is there several times; a block is there at least once. */
+/** The usable GB of a host's disks after replication and the fill limit. Every block has at least one replica. */
 const usableDisk = formula("{raw TB} × 1000 / max(1, {replicas}) × {maximum fill ratio}");
 
-/** Average power of a host in W. Source: coefficients of Cloud Carbon Footprint, put together by us. */
+/** The average power draw of a host in watts. The formula is ours; the coefficients are from Cloud Carbon Footprint. */
 const hostWatts = formula(
   "{cores} × {threads per core} × ({idle W} + min(1, {CPU utilization}) × ({busy W} − {idle W})) + {GiB} × {W/GiB} + {TB} × {W/TB}"
 );
 
-/** A host as the price book's inputs describe it, with hard drives for object storage where it is to have some. */
-export function hostOf(pricing: Pricing, size = "", hasDrives = false) {
-  const from = (label: string, unit: string, rule: Formula, ...names: string[]) =>
+/** Computes the VM capacity and power draw of a server model, optionally with hard drives for object storage. */
+export function hostOf(pricing: Pricing, size = "", hasDrives = false): Host {
+  const fromParameters = (label: string, unit: string, rule: Formula, ...names: string[]) =>
     figure(label, unit, rule, ...names.map((name) => serverInput(name, size, pricing)));
-  const left = (what: string, unit: string, name: string) =>
-    from(`${what} available to VMs per host`, unit, leftOver, name, `cvm-${name}`, `host-reserve-${name}`);
+  const allocatable = (what: string, unit: string, name: string) =>
+    fromParameters(
+      `${what} available to VMs per host`,
+      unit,
+      allocatableCapacity,
+      name,
+      `cvm-${name}`,
+      `host-reserve-${name}`
+    );
   return {
-    cores: left("Cores", "cores", "cores"),
-    memoryGiB: left("Memory", "GiB", "memory-gib"),
-    diskGB: from("Usable disk per host", "GB", usableDisk, "disk-tb", "replication-factor", "fill-limit"),
+    cores: allocatable("Cores", "cores", "cores"),
+    memoryGiB: allocatable("Memory", "GiB", "memory-gib"),
+    diskGB: fromParameters("Usable disk per host", "GB", usableDisk, "disk-tb", "replication-factor", "fill-limit"),
     drivesGB: hasDrives
-      ? from("Usable hard drive capacity per host", "GB", usableDisk, "drives-tb", "replication-factor", "fill-limit")
+      ? fromParameters(
+          "Usable hard drive capacity per host",
+          "GB",
+          usableDisk,
+          "drives-tb",
+          "replication-factor",
+          "fill-limit"
+        )
       : fromScenario("hosts", "Hard drive capacity per host", "GB", 0),
     iops: costInput("onprem/disk-iops", pricing),
-    watts: from("Power draw per host", "W", hostWatts, ...processorInputs, ...otherInputs)
+    watts: fromParameters("Power draw per host", "W", hostWatts, ...processorInputs, ...otherInputs)
   };
 }
 
@@ -87,10 +111,11 @@ const otherInputs = ["memory-gib", "watts-per-gib", "disk-tb", "watts-per-tb"];
 interface Equipment {
   readonly price: Value;
   readonly watts: Value;
-  /** In a year, as a share of the price. */
+  /** The annual support cost as a fraction of the price. */
   readonly support: Value;
 }
 
+/** Returns the price, power draw and support rate of one server's hard drives. */
 export function drivesOf(pricing: Pricing): Equipment {
   const input = (name: string) => hostInput(name, pricing);
   const watts = figure("Hard drive power draw per server", "W")`
@@ -98,62 +123,75 @@ export function drivesOf(pricing: Pricing): Equipment {
   return {price: input("drives-usd"), watts, support: input("support-rate")};
 }
 
-/** Support in a year as a share of a server's price; nothing where that has it in it, unless somebody says what it costs. */
-function supportRate(size: string, pricing: Pricing): Value {
-  const [, usual] = inputRow("onprem/support-rate", pricing.book);
-  const own = `onprem/${size}/support-rate`;
-  const isSaid = Object.hasOwn(pricing.scenario.prices, usual.id) || usual.source === ownSource.source;
-  return costInput(!isSaid && pricing.book.host.some(({id}) => id === own) ? own : usual.id, pricing);
+/** Returns annual support as a fraction of a server's price. The user's rate takes precedence over the model's rate. */
+function getSupportRate(size: string, pricing: Pricing): Value {
+  const [, defaultRow] = inputRow("onprem/support-rate", pricing.book);
+  const modelRateId = `onprem/${size}/support-rate`;
+  const isOverridden = Object.hasOwn(pricing.scenario.prices, defaultRow.id) || defaultRow.source === ownSource.source;
+  return costInput(
+    !isOverridden && pricing.book.host.some(({id}) => id === modelRateId) ? modelRateId : defaultRow.id,
+    pricing
+  );
 }
 
 const yearlyShare = formula("{price} × {annual rate} / 12");
 
+/** Returns the amortized monthly cost of one server in USD, including support, licenses, electricity and rack space. */
 export function hostMonth(host: Host, size: string, pricing: Pricing): Value {
   const input = (name: string) => serverInput(name, size, pricing);
   const rate = input("licence-usd-per-core");
-  const licences = figure("Licenses per month", "USD/month", yearlyShare, input("cores"), rate);
-  const support = supportRate(size, pricing);
-  return monthOf("Host cost", {price: input("server-usd"), watts: host.watts, support}, pricing, licences);
+  const licenses = figure("Licenses per month", "USD/month", yearlyShare, input("cores"), rate);
+  const support = getSupportRate(size, pricing);
+  return computeMonthlyCost("Host cost", {price: input("server-usd"), watts: host.watts, support}, pricing, licenses);
 }
 
-/** The part of a host's month that is its price, which is paid when it is bought. */
+/** Returns the fraction of a host's amortized monthly cost that is depreciation. */
 export function priceInMonth(pricing: Pricing): Value {
-  const [price, months] = [serverInput("server-usd", "", pricing), costInput("onprem/amortisation-months", pricing)];
+  const price = serverInput("server-usd", "", pricing);
+  const months = costInput("onprem/amortisation-months", pricing);
   const share = figure("Depreciation per month", "USD/month", monthlyDepreciation, price, months);
   return figure("Depreciation share of host cost", "ratio", fractionOf, share, hostMonth(hostOf(pricing), "", pricing));
 }
 
+/** Returns the amortized monthly cost of one server's hard drives in USD, including support, power and rack space. */
 export function drivesMonth(pricing: Pricing): Value {
-  return monthOf("Hard drive cost", drivesOf(pricing), pricing);
+  return computeMonthlyCost("Hard drive cost", drivesOf(pricing), pricing);
 }
 
-/** A price in parts of a month; less than a month is no time to pay off. */
+/** The straight-line depreciation per month, over a period of at least one month. */
 const monthlyDepreciation = formula("{price} / max(1, {depreciation months})");
 
 const kilowatts = formula("{hosts} × {W per host} / 1000");
 
 const kilowattHours = formula("{hosts} × {W per host} / 1000 × 730 × {PUE}");
 
-function monthOf(name: string, {price, watts, support}: Equipment, pricing: Pricing, ...more: Value[]): Value {
+function computeMonthlyCost(
+  name: string,
+  {price, watts, support}: Equipment,
+  pricing: Pricing,
+  ...extraCosts: Value[]
+): Value {
   const input = (id: string) => hostInput(id, pricing);
   const usd = (what: string, rule: Formula, ...terms: Value[]) =>
     figure(`${what} per month`, "USD/month", rule, ...terms);
-  const one = fromScenario("hosts", "One host", "hosts", 1);
-  const energy = figure("Energy per month", "kWh", kilowattHours, one, watts, input("pue"));
+  const oneHost = fromScenario("hosts", "One host", "hosts", 1);
+  const energy = figure("Energy per month", "kWh", kilowattHours, oneHost, watts, input("pue"));
+
   return usd(
     name,
     sum,
     usd("Depreciation", monthlyDepreciation, price, input("amortisation-months")),
     usd("Support", yearlyShare, price, support),
-    ...more,
+    ...extraCosts,
     usd("Electricity", product, energy, input("usd-per-kwh")),
-    usd("Rack space", product, figure("Power", "kW", kilowatts, one, watts), input("usd-per-kw-month"))
+    usd("Rack space", product, figure("Power", "kW", kilowatts, oneHost, watts), input("usd-per-kw-month"))
   );
 }
 
-/** Where equipment stands; `place` counts the fleet's regions from 1. */
+/** The region that equipment is installed in. `place` is the region's position in the fleet, starting at 1. */
 type Site = {readonly place: number; readonly region: string};
 
+/** Builds the cost lines for a region's servers: licenses, depreciation, support, electricity and rack space. */
 export function serverLines(
   site: Site,
   hosts: Range<Value>,
@@ -162,34 +200,37 @@ export function serverLines(
 ): CostLineValues[] {
   const input = (name: string) => serverInput(name, size, pricing);
   const rate = input("licence-usd-per-core");
-  const licence = figure("Monthly license cost per server", "USD/host-month", yearlyShare, input("cores"), rate);
-  const on = {kind: "licence", item: "Licences", priced: "licence-usd-per-core", unit: "host-month"} as const;
-  const licences = {...on, id: `region${site.place}/licence`, region: site.region};
-  const hasLicence = branchOn((usd) => usd > 0, licence);
+  const license = figure("Monthly license cost per server", "USD/host-month", yearlyShare, input("cores"), rate);
+  const fields = {kind: "licence", item: "Licences", priced: "licence-usd-per-core", unit: "host-month"} as const;
+  const licenses = {...fields, id: `region${site.place}/licence`, region: site.region};
+  const hasLicense = branchOn((usd) => usd > 0, license);
+
   const priced = size ? `${size}/server-usd` : "server-usd";
-  const server = {price: input("server-usd"), watts, support: supportRate(size, pricing)};
-  const lines = linesOf({...site, kind: "server", item: "Server", priced}, server, hosts, pricing);
-  return hasLicence ? [lineOn(licences, licence, hosts, pricing), ...lines] : lines;
+  const server = {price: input("server-usd"), watts, support: getSupportRate(size, pricing)};
+  const lines = priceEquipment({...site, kind: "server", item: "Server", priced}, server, hosts, pricing);
+  return hasLicense ? [lineOn(licenses, license, hosts, pricing), ...lines] : lines;
 }
 
+/** Builds the cost lines for a region's hard drives: depreciation, support, electricity and rack space. */
 export function drivesLines(site: Site, servers: Range<Value>, pricing: Pricing): CostLineValues[] {
-  const on = {...site, kind: "drives", item: "Hard drives of a server", priced: "drives-usd"} as const;
-  return linesOf(on, drivesOf(pricing), servers, pricing);
+  const fields = {...site, kind: "drives", item: "Hard drives of a server", priced: "drives-usd"} as const;
+  return priceEquipment(fields, drivesOf(pricing), servers, pricing);
 }
 
-function linesOf(
+function priceEquipment(
   {place, region, kind, item, priced}: Site & Pick<HostLine, "kind" | "item" | "priced">,
   {price, watts, support: rate}: Equipment,
   count: Range<Value>,
   pricing: Pricing
 ): CostLineValues[] {
   const input = (id: string) => hostInput(id, pricing);
-  const over = (label: string, unit: string, rule: Formula, ...terms: Value[]) =>
+  const forAllUnits = (label: string, unit: string, rule: Formula, ...terms: Value[]) =>
     figure(label, unit, rule, count, ...terms);
-  const line = (on: Pick<HostLine, "kind" | "item" | "priced" | "unit">, price: Value, quantity: Range<Value>) => {
-    const part = kind === "server" || on.kind === kind ? on.kind : `${kind}-${on.kind}`;
-    return lineOn({...on, id: `region${place}/${part}`, region}, price, quantity, pricing);
+  const line = (fields: Pick<HostLine, "kind" | "item" | "priced" | "unit">, price: Value, quantity: Range<Value>) => {
+    const idSuffix = kind === "server" || fields.kind === kind ? fields.kind : `${kind}-${fields.kind}`;
+    return lineOn({...fields, id: `region${place}/${idSuffix}`, region}, price, quantity, pricing);
   };
+
   const unit = "host-month";
   const supportName = kind === "server" ? "Support" : "Support of hard drives";
   const perMonth = figure(
@@ -200,9 +241,10 @@ function linesOf(
     input("amortisation-months")
   );
   const support = figure("Support per month", `USD/${unit}`, yearlyShare, price, rate);
-  const energy = over("Energy per month", "kWh", kilowattHours, watts, input("pue"));
-  const power = over(kind === "server" ? "Server power draw" : "Hard drive power draw", "kW", kilowatts, watts);
+  const energy = forAllUnits("Energy per month", "kWh", kilowattHours, watts, input("pue"));
+  const power = forAllUnits(kind === "server" ? "Server power draw" : "Hard drive power draw", "kW", kilowatts, watts);
   const upfront = figure(`${itemName(item)}: upfront cost`, "USD", cents, price, count);
+
   return [
     {...line({kind, item, priced, unit}, perMonth, count), upfront},
     line({kind: "support", item: supportName, priced: "support-rate", unit}, support, count),
@@ -212,12 +254,18 @@ function linesOf(
 }
 
 interface HostLine extends Pick<CostLineValues, "id" | "region" | "kind" | "item" | "unit"> {
-  /** The input of the book that prices it. */
+  /** The name of the `onprem/` parameter that supplies the price. */
   readonly priced: string;
 }
 
-export function lineOn({priced, ...on}: HostLine, price: Value, quantity: Range<Value>, pricing: Pricing) {
+/** Builds a regional cost line whose provenance comes from an `onprem/` parameter. */
+export function lineOn(
+  {priced, ...fields}: HostLine,
+  price: Value,
+  quantity: Range<Value>,
+  pricing: Pricing
+): CostLineValues {
   const [, row] = inputRow(`onprem/${priced}`, pricing.book);
-  const about = {...on, priceId: row.id, lineId: null, role: null, managementCluster: null};
-  return pricedLine(about, fixedRange(price), quantity, row, pricing);
+  const identity = {...fields, priceId: row.id, lineId: null, role: null, managementCluster: null};
+  return pricedLine(identity, fixedRange(price), quantity, row, pricing);
 }

@@ -1,3 +1,6 @@
+// Prices the cloud services other than instances and disks: object storage, managed control planes, networking and
+// managed Prometheus.
+
 import {sumOver} from "../engine/common-formulas.js";
 import type {Range} from "../engine/estimates.js";
 import {figure, fromScenario, type Operand, type Value} from "../engine/value.js";
@@ -10,6 +13,7 @@ import {eachOf, hostedClusters} from "../sizing/demand/hosted-control-planes.js"
 import {
   type CostablePlan,
   type CostKind,
+  type CostLineValues,
   onFleet,
   onLine,
   type PricedLines,
@@ -20,25 +24,31 @@ import {
   trafficInput
 } from "./pricing.js";
 
-/** A line of the bill that uses services of a cloud, in a region of the price book. */
-interface Use {
+/** A BOM line that uses cloud services, with the price region (`place`) that it is priced in. */
+interface ServiceUsage {
   readonly line: BillLineValues;
   readonly plan: CostablePlan;
   readonly place: string;
   readonly pricing: Pricing;
 }
 
-const paid = ({line, place, pricing}: Use, item: string, part: string, kind: CostKind, used: Operand) =>
-  serviceLines(pricesOf(pricing.book, place, item), onLine(line, part, kind), used, pricing);
+const priceService = (
+  {line, place, pricing}: ServiceUsage,
+  item: string,
+  idSuffix: string,
+  kind: CostKind,
+  used: Operand
+) => serviceLines(pricesOf(pricing.book, place, item), onLine(line, idSuffix, kind), used, pricing);
 
-const hoursOf = (what: string, count: Value) => figure(`Hours per month (${what})`, "h")`{count}${count} × 730 h`;
+const monthlyHours = (what: string, count: Value) => figure(`Hours per month (${what})`, "h")`{count}${count} × 730 h`;
 
 /**
- * Object storage with its requests. Compactor and stores ask for every block again and again, however small it is, and each
- * Prometheus has blocks of its own: reads follow management clusters and retention, not TB. Source: Thanos, issue 2643.
+ * Prices object storage capacity and requests. Reads scale with management clusters and retention, not with TB: each
+ * Prometheus writes its own blocks, and the compactor and stores poll every block however small it is.
+ * Source: Thanos, issue 2643.
  */
-export function storageLines(use: Use, objectTB: Range<Value>) {
-  const {line, plan, place, pricing} = use;
+export function storageLines(usage: ServiceUsage, objectTB: Range<Value>): CostLineValues[] {
+  const {line, plan, place, pricing} = usage;
   const {input, rule, constant} = createSizingContext(pricing.scenario, pricing.catalog);
   const days = figure("Block lifetime", "days")`
     {retention}${input("objectRetentionDays")} + {deletion delay}${constant("object-days-beyond")}`;
@@ -46,6 +56,7 @@ export function storageLines(use: Use, objectTB: Range<Value>) {
     {management clusters}${plan.management.clusters} × {replicas}${rule("prometheus-replicas")}
     × ({resolutions}${input("resolutions")} × {days}${days} / {days per block}${rule("compactor-days")}
     + {recent blocks}${trafficInput("recent-blocks", pricing)})`;
+
   const storeLines = plan.bill.filter(({role}) => role === "thanos-store");
   const stores = sumOver("Thanos stores", "instances", storeLines, ({instances, nodes}) => instances ?? nodes.plan);
   const reads = figure("Object storage reads per month", "thousand requests")`
@@ -54,55 +65,65 @@ export function storageLines(use: Use, objectTB: Range<Value>) {
   const writes = figure("Object storage write and list requests per month", "thousand requests")`
     ({list requests per hour}${trafficInput("lists", pricing)} + {TB}${objectTB} / ({days}${days.likely} × 24)
     × {writes per TB}${trafficInput("writes-per-tb", pricing)}) × 730 / 1000`;
+
   const gib = figure("Object storage", "GiB-month")`1000 × {TB}${objectTB} / 1.073741824`;
   const capacity = pricesOf(pricing.book, place, "object/capacity");
   return [
     ...serviceLines(capacity, onLine(line, "", "object"), gib, pricing, (_, tier) => `${line.id}/tier-${tier}`),
-    ...paid(use, "object/read", "reads", "object", reads),
-    ...paid(use, "object/write", "writes", "object", writes)
+    ...priceService(usage, "object/read", "reads", "object", reads),
+    ...priceService(usage, "object/write", "writes", "object", writes)
   ];
 }
 
-/** The fee of an old version takes the place of the usual one; that of a larger tier comes on top, for management clusters. */
-export function feeLines(use: Use) {
-  const {extendedSupport, controlPlaneTier: tier} = use.pricing.scenario;
-  const hours = hoursOf("managed control plane", fromScenario("managedControlPlane", "Managed control planes", "", 1));
-  const fee = (name: string, part = "fee") => paid(use, `control-plane/${name}`, part, "fee", hours);
+/**
+ * Prices a managed control plane. The extended support fee replaces the standard fee. The fee for a larger tier is
+ * added on top, for management clusters only.
+ */
+export function feeLines(usage: ServiceUsage): CostLineValues[] {
+  const {extendedSupport, controlPlaneTier: tier} = usage.pricing.scenario;
+  const hours = monthlyHours(
+    "managed control plane",
+    fromScenario("managedControlPlane", "Managed control planes", "", 1)
+  );
+  const fee = (name: string, idSuffix = "fee") => priceService(usage, `control-plane/${name}`, idSuffix, "fee", hours);
   const extended = extendedSupport ? fee("extended") : [];
-  const isLarger = tier !== "standard" && use.line.managementCluster !== null;
+  const isLarger = tier !== "standard" && usage.line.managementCluster !== null;
   return [...(extended.length ? extended : fee("standard")), ...(isLarger ? fee(tier, "tier") : [])];
 }
 
 /**
- * A managed control plane brings its load balancer along, and hosted ones have one each or share one; machines reach the
- * internet through gateways with an address each.
+ * Prices a management cluster's load balancers, NAT gateways and their public addresses. A managed control plane
+ * includes its load balancer. Hosted control planes either have one each or share one.
  */
-export function networkLines(use: Use) {
-  const {role, managementCluster} = use.line;
+export function networkLines(usage: ServiceUsage): CostLineValues[] {
+  const {role, managementCluster} = usage.line;
   if (managementCluster === null || (role !== "control-plane" && role !== "hosted-control-planes")) return [];
-  const {catalog, book, scenario} = use.pricing;
+  const {catalog, book, scenario} = usage.pricing;
   const context = createSizingContext(scenario, catalog);
-  const rented = (name: string, count: Value) => paid(use, `network/${name}`, name, "network", hoursOf(name, count));
+  const priceHourly = (name: string, count: Value) =>
+    priceService(usage, `network/${name}`, name, "network", monthlyHours(name, count));
+
   if (role === "hosted-control-planes") {
-    const {managementClusters, canary} = use.plan.demand;
+    const {managementClusters, canary} = usage.plan.demand;
     const load = managementClusters.find(({id}) => id === managementCluster) ?? canary;
     const hosted =
       (load && hostedClusters(load, context)) ?? fromScenario("classes", "No hosted control planes", "clusters", 0);
     const balancers = figure("Load balancers for hosted control planes", "load balancers")`
       max(1, ceil({load balancers per control plane}${eachOf("balancers", context)} × {control planes}${hosted}))`;
-    return rented("load-balancer", balancers);
+    return priceHourly("load-balancer", balancers);
   }
-  const ofBook = `nat-gateways-${book.id}`;
-  const gateways = context.rule(catalog.rules.some(({id}) => id === ofBook) ? ofBook : "nat-gateways");
+
+  const providerRuleId = `nat-gateways-${book.id}`;
+  const gateways = context.rule(catalog.rules.some(({id}) => id === providerRuleId) ? providerRuleId : "nat-gateways");
   const balancer = fromScenario("managementClusters", "Load balancers per management cluster", "", 1);
   return [
-    ...(scenario.managedControlPlane ? [] : rented("load-balancer", balancer)),
-    ...rented("nat-gateway", gateways),
-    ...rented("public-address", gateways)
+    ...(scenario.managedControlPlane ? [] : priceHourly("load-balancer", balancer)),
+    ...priceHourly("nat-gateway", gateways),
+    ...priceHourly("public-address", gateways)
   ];
 }
 
-/** The cloud's own Prometheus takes each sample once, and the whole fleet counts towards its tiers. */
+/** Prices the cloud's managed Prometheus. Each sample is billed once, and price tiers apply to the fleet's total. */
 export function metricsLines(pricing: Pricing): PricedLines {
   const {book, scenario, catalog} = pricing;
   if (!scenario.managedMetrics) return {lines: [], unpriced: []};
@@ -110,6 +131,7 @@ export function metricsLines(pricing: Pricing): PricedLines {
   const message = formatMessage(catalog, "unpriced/metrics");
   if (!tiers.length)
     return {lines: [], unpriced: [{lineId: "metrics", region: GLOBAL, message, field: "managedMetrics"}]};
+
   const context = createSizingContext(scenario, catalog);
   const samples = figure("Samples per month", "million samples")`
     {series}${sentSeries(fleetLoad(context), context)} / {scrape interval in s}${context.input("scrapeSeconds")}

@@ -1,3 +1,5 @@
+// Estimates and prices the data that the management plane transfers between cloud zones and regions.
+
 import {groups} from "d3-array";
 import {sumOver, sumValues} from "../engine/common-formulas.js";
 import type {Range} from "../engine/estimates.js";
@@ -22,77 +24,99 @@ import {
   type Unpriced
 } from "./pricing.js";
 
-/** What one region of the fleet sends to another in a month, or between its own zones where both are the same. */
+/** The GiB per month that one region sends to another. If `from` equals `to`, the traffic is between zones. */
 interface Flow {
-  /** Such as region2/upload: names of regions may hold characters that paths do not. */
+  /**
+   * An ID such as region2/upload. It uses the region's number because names may contain characters that paths cannot.
+   */
   readonly id: string;
   readonly from: string;
   readonly to: string;
   readonly gib: Range<Value>;
 }
 
-/** A region with the management clusters that stand in it. */
-interface Site extends Pricing {
+/** A region and the management clusters that run in it. */
+interface RegionContext extends Pricing {
   readonly plan: CostablePlan;
   readonly context: SizingContext;
   readonly region: string;
   readonly managers: readonly DemandValues[];
-  /** Where object storage and fleet layer stand. */
+  /** The name of the fleet's first region, which runs the global tier and object storage. */
   readonly first: string;
 }
 
-/** What is sent, under the name of its kind; from the region to itself, unless it says otherwise. */
-type Sent = readonly [kind: string, gib: Operand, to?: string, from?: string];
+/** One kind of traffic and its GiB per month. `to` and `from` default to the current region. */
+type Traffic = readonly [kind: string, gib: Operand, to?: string, from?: string];
 
-/** Everything a fleet sends over lines that providers charge for, of what its layout has. */
-function flowsOf(plan: CostablePlan, pricing: Pricing): Flow[] {
+/** Lists all billable traffic flows of the plan's layout. */
+function listFlows(plan: CostablePlan, pricing: Pricing): Flow[] {
   const {scenario, catalog} = pricing;
-  const [context, first] = [createSizingContext(scenario, catalog), scenario.regions[0]?.name ?? ""];
+  const context = createSizingContext(scenario, catalog);
+  const first = scenario.regions[0]?.name ?? "";
+
   const flows = scenario.regions.flatMap(({name: region}, index) => {
-    const site = {...pricing, plan, context, first, region, managers: managersIn(region, plan)};
-    const own = site.managers.length ? [...toFirst(site), ...betweenZones(site)] : [];
-    return [...own, ...toManagers(site)].map(([kind, gib, to = region, from = region]) => ({
+    const site = {...pricing, plan, context, first, region, managers: findManagementClusters(region, plan)};
+    const managementTraffic = site.managers.length
+      ? [...listGlobalTierTraffic(site), ...listCrossZoneTraffic(site)]
+      : [];
+    return [...managementTraffic, ...listWorkloadTraffic(site)].map(([kind, gib, to = region, from = region]) => ({
       id: `region${index + 1}/${kind}`,
       from,
       to,
       gib: rangeOf(gib)
     }));
   });
+
   return flows.filter(({gib}) => branchOn((amount) => amount > 0, gib.high));
 }
 
-const managersIn = (name: string, {demand}: CostablePlan) =>
+const findManagementClusters = (name: string, {demand}: CostablePlan) =>
   demand.managementClusters.filter(({region}) => region === name);
 
-/** Only raw samples are uploaded, and within a region for nothing. The central query asks each Prometheus for the newer ones. */
-function toFirst(site: Site): Sent[] {
+/**
+ * Lists the traffic between a region and the global tier. Only raw samples are uploaded, which is free within a region.
+ * Thanos Query fetches recent samples from each Prometheus.
+ */
+function listGlobalTierTraffic(site: RegionContext): Traffic[] {
   const {plan, region, first, managers, catalog} = site;
-  const sent: Sent[] = [];
+  const traffic: Traffic[] = [];
   if (plan.bill.some(({role}) => role === "object-storage")) {
     const stored = sumOver("Metrics stored", "GB", managers, ({prometheusDiskGB}) => prometheusDiskGB);
     const queries = figure("Metrics queried per month", "GiB")`
       {share queried}${trafficInput("queried-share", site)} × {GB stored}${stored} / 1.073741824`;
-    if (region === first) return [["zone-queries", acrossZones(queries, site)]];
-    const blocks = samplesOf("Blocks uploaded", storedSeries(managers), constantOf("bytes-per-sample", catalog), site);
-    sent.push(["upload", blocks, first], ["queries", queries, first]);
+    if (region === first) return [["zone-queries", computeCrossZoneShare(queries, site)]];
+    const blocks = computeSampleTraffic(
+      "Blocks uploaded",
+      sumStoredSeries(managers),
+      constantOf("bytes-per-sample", catalog),
+      site
+    );
+    traffic.push(["upload", blocks, first], ["queries", queries, first]);
   }
-  if (region === first || !plan.bill.some((line) => line.region === GLOBAL)) return sent;
+
+  if (region === first || !plan.bill.some((line) => line.region === GLOBAL)) return traffic;
   const clusters = plan.management.regions.find(({name}) => name === region)?.managementClusters ?? 0;
   const pulls = figure("Repositories and images pulled", "GiB")`
     {management clusters}${clusters} × {GB per cluster}${trafficInput("sync-gb-per-management-cluster", site)} / 1.073741824`;
   return [
-    ...sent,
-    ["controller", watchesOf("Fleet controller traffic", clusters, site), first],
+    ...traffic,
+    ["controller", computeWatchTraffic("Fleet controller traffic", clusters, site), first],
     ["sync", pulls, region, first]
   ];
 }
 
-/** Each follower of an etcd counts as in another zone than the leader: with five in three zones one may share it. */
-function betweenZones(site: Site): Sent[] {
+/** Lists a region's cross-zone traffic. Every etcd follower is assumed to be in a different zone than the leader. */
+function listCrossZoneTraffic(site: RegionContext): Traffic[] {
   const {plan, managers, scenario} = site;
-  const scraped = samplesOf("Samples scraped", ownSeries(managers, site), trafficInput("bytes-per-scrape", site), site);
-  const scrapes: Sent = ["scrapes", acrossZones(scraped, site)];
+  const scraped = computeSampleTraffic(
+    "Samples scraped",
+    sumScrapedSeries(managers, site),
+    trafficInput("bytes-per-scrape", site),
+    site
+  );
+  const scrapes: Traffic = ["scrapes", computeCrossZoneShare(scraped, site)];
   if (scenario.managedControlPlane) return [scrapes];
+
   const replication = sumOver(
     "Total etcd replication traffic per month",
     "GiB",
@@ -107,95 +131,107 @@ function betweenZones(site: Site): Sent[] {
   return [["etcd", replication], scrapes];
 }
 
-/** Watches and samples of a region's workload clusters. Its environments may be managed from several regions. */
-function toManagers(site: Site): Sent[] {
+/** Lists the watch and metrics traffic from a region's workload clusters to each region that manages some of them. */
+function listWorkloadTraffic(site: RegionContext): Traffic[] {
   const {plan, region, scenario} = site;
-  const ways = groups(managedRegions(plan.management), ({managedFrom}) => managedFrom);
-  const own = ways.filter(([, managed]) => managed.some(({name}) => name === region));
-  return own.flatMap(([to, managed], index): Sent[] => {
-    const count = (where: string, some: typeof managed) =>
-      sumOver(`Workload clusters ${where}`, "clusters", some, (one) => one.workloadClusters);
+  const byManagingRegion = groups(managedRegions(plan.management), ({managedFrom}) => managedFrom);
+  const managingRegions = byManagingRegion.filter(([, managed]) => managed.some(({name}) => name === region));
+  return managingRegions.flatMap(([to, managed], index): Traffic[] => {
+    const count = (where: string, regions: typeof managed) =>
+      sumOver(`Workload clusters ${where}`, "clusters", regions, (managedRegion) => managedRegion.workloadClusters);
     const clusters = count(
       `in ${region}`,
       managed.filter(({name}) => name === region)
     );
-    const further = index ? `/${index + 1}` : "";
-    const watches: Sent[] =
-      to === region ? [] : [[`managed${further}`, watchesOf("Cross-region management traffic", clusters, site), to]];
+
+    const idSuffix = index ? `/${index + 1}` : "";
+    const watches: Traffic[] =
+      to === region
+        ? []
+        : [[`managed${idSuffix}`, computeWatchTraffic("Cross-region management traffic", clusters, site), to]];
     if (!scenario.centraliseMetrics) return watches;
-    const managers = managersIn(to, plan);
+
+    const managers = findManagementClusters(to, plan);
     const series = figure("Series from this region's workload clusters", "series")`
-      max(0, {stored}${storedSeries(managers)} − {scraped}${ownSeries(managers, site)})
+      max(0, {stored}${sumStoredSeries(managers)} − {scraped}${sumScrapedSeries(managers, site)})
       × {clusters}${clusters} / max(1, {all managed clusters}${count(`managed from ${to}`, managed)})`;
-    const written = samplesOf("Samples written", series, trafficInput("bytes-per-remote-write", site), site);
+    const written = computeSampleTraffic("Samples written", series, trafficInput("bytes-per-remote-write", site), site);
     return [
       ...watches,
-      to === region ? ["zone-write", acrossZones(written, site)] : [`remote-write${further}`, written, to]
+      to === region ? ["zone-write", computeCrossZoneShare(written, site)] : [`remote-write${idSuffix}`, written, to]
     ];
   });
 }
 
-const storedSeries = (managers: readonly DemandValues[]) =>
+const sumStoredSeries = (managers: readonly DemandValues[]) =>
   sumOver("Series stored", "series", managers, ({series}) => series);
 
-function ownSeries(managers: readonly DemandValues[], {context}: Site): Operand {
+function sumScrapedSeries(managers: readonly DemandValues[], {context}: RegionContext): Operand {
   const nodes = managementNodeCount(context);
   return sumOver("Total series scraped", "series", managers, ({capiSeries}) =>
     sumValues("Series scraped per management cluster", "series", scrapedSeries(capiSeries, nodes, context))
   );
 }
 
-/** Senders and receivers are spread evenly over the zones. */
-const acrossZones = (gib: Operand, {catalog}: Site) => figure("Cross-zone traffic", "GiB")`
+/** Returns the cross-zone share of some traffic, assuming that senders and receivers are spread evenly over zones. */
+const computeCrossZoneShare = (gib: Operand, {catalog}: RegionContext) => figure("Cross-zone traffic", "GiB")`
   {GiB}${gib} × ({zones}${layoutConstant("sites", catalog).likely} − 1) / {zones}`;
 
-/** Each replica of Prometheus gets every sample. */
-const samplesOf = (label: string, series: Operand, bytes: Operand, {context}: Site) => figure(
+/** Converts a number of series to GiB per month. Every Prometheus replica receives every sample. */
+const computeSampleTraffic = (label: string, series: Operand, bytes: Operand, {context}: RegionContext) => figure(
   `${label} per month`,
   "GiB"
 )`
   {series}${series} / {scrape interval in s}${context.input("scrapeSeconds")} × 2628000 × {bytes per sample}${bytes}
   × {replicas}${context.rule("prometheus-replicas")} / 2^30`;
 
-/** What controllers and clusters say to each other in a month. */
-const watchesOf = (label: string, clusters: Value, site: Site) => figure(label, "GiB")`
+/** Returns the GiB per month that controllers exchange with the clusters they manage. */
+const computeWatchTraffic = (label: string, clusters: Value, site: RegionContext) => figure(label, "GiB")`
   {clusters}${clusters} × {MB/h}${trafficInput("controller-mb-per-cluster-hour", site)} × 730 / 1000 / 1.073741824`;
 
 type TransferItem = "transfer/zone" | "transfer/region" | "transfer/continent";
 
-/** What a cloud charges for data transfer. Own hardware has no such price. */
+/** Prices a plan's cross-zone and cross-region data transfer. On-premises plans have no transfer cost. */
 export function transferLines(plan: CostablePlan, pricing: Pricing): PricedLines {
   if (pricing.book.id === "onprem") return {lines: [], unpriced: []};
-  const priced = flowsOf(plan, pricing).map((flow) => linesOf(flow, pricing));
+  const priced = listFlows(plan, pricing).map((flow) => priceFlow(flow, pricing));
   return {lines: priced.flatMap(({lines}) => lines), unpriced: priced.flatMap(({unpriced}) => unpriced)};
 }
 
-function linesOf(flow: Flow, pricing: Pricing): PricedLines {
+function priceFlow(flow: Flow, pricing: Pricing): PricedLines {
   const {book} = pricing;
-  const [from, to] = [priceRegionOf(flow.from, pricing), priceRegionOf(flow.to, pricing)];
+  const from = priceRegionOf(flow.from, pricing);
+  const to = priceRegionOf(flow.to, pricing);
   if (from === undefined || to === undefined) {
     const region = from === undefined ? flow.from : flow.to;
-    return {lines: [], unpriced: [unpriced(flow, {region}, "regions", pricing)]};
+    return {lines: [], unpriced: [reportUnpricedFlow(flow, {region}, "regions", pricing)]};
   }
-  const item = itemBetween(from, to, pricing);
+
+  const item = getTransferItem(from, to, pricing);
   const tiers = pricesOf(book, from, item);
-  if (!tiers.length) return {lines: [], unpriced: [unpriced(flow, {place: from, item}, "prices", pricing)]};
-  // between zones some providers charge the sender and the receiver
-  const isTwice = tiers[0]?.unit === "USD/GiB at each end";
-  const gib = isTwice
+  if (!tiers.length) return {lines: [], unpriced: [reportUnpricedFlow(flow, {place: from, item}, "prices", pricing)]};
+
+  // Some providers charge both the sender and the receiver for cross-zone traffic.
+  const isBilledTwice = tiers[0]?.unit === "USD/GiB at each end";
+  const gib = isBilledTwice
     ? figure("Billed traffic", "GiB")`2 × {GiB}${flow.gib}, billed to both sender and receiver`
     : flow.gib;
   return {lines: serviceLines(tiers, onFleet(flow.id, "transfer", flow.from), gib, pricing), unpriced: []};
 }
 
-function unpriced({id, from, to}: Flow, lacks: MessageParams, field: Unpriced["field"], {catalog}: Pricing): Unpriced {
-  const message = formatMessage(catalog, "unpriced/traffic", {...lacks, from, to, zone: from === to && from});
+function reportUnpricedFlow(
+  {id, from, to}: Flow,
+  params: MessageParams,
+  field: Unpriced["field"],
+  {catalog}: Pricing
+): Unpriced {
+  const message = formatMessage(catalog, "unpriced/traffic", {...params, from, to, zone: from === to && from});
   return {lineId: id, region: from, message, field};
 }
 
-/** Two regions of the fleet may lie in one region of the provider; they are then zones of it. */
-function itemBetween(from: string, to: string, {book}: Pricing): TransferItem {
+/** Returns the price item for traffic between two price regions. Traffic within one price region is cross-zone. */
+function getTransferItem(from: string, to: string, {book}: Pricing): TransferItem {
   if (from === to) return "transfer/zone";
-  const continentOf = (name: string) => book.regions.find(({region}) => region === name)?.continent;
-  return continentOf(from) === continentOf(to) ? "transfer/region" : "transfer/continent";
+  const findContinent = (name: string) => book.regions.find(({region}) => region === name)?.continent;
+  return findContinent(from) === findContinent(to) ? "transfer/region" : "transfer/continent";
 }

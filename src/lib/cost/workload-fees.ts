@@ -1,4 +1,4 @@
-/** Estimates the managed control plane fees of the workload clusters, which no plan includes. */
+// Estimates the managed control plane fees of the workload clusters, which no plan includes.
 
 import type {PriceBook} from "../catalog/price-books.js";
 import {HOURS_PER_MONTH} from "../engine/common-formulas.js";
@@ -9,11 +9,14 @@ import {priceRegionOf, pricesOf} from "./pricing.js";
 
 export interface WorkloadFees {
   readonly clusters: number;
-  /** USD per month at the list price of the standard tier. */
+  /** The total fee in USD per month, at the list price of the standard tier. */
   readonly monthly: number;
 }
 
-/** Returns `undefined` if no cluster has a managed control plane, or if the price book is not that of the fleet's provider. */
+/**
+ * Estimates the monthly fees for the workload clusters' managed control planes. Returns `undefined` if no cluster has
+ * one, or if the price book is not that of the fleet's provider.
+ */
 export function estimateWorkloadFees(scenario: Scenario, book: PriceBook): WorkloadFees | undefined {
   if (scenario.provider !== book.id) return undefined;
 
