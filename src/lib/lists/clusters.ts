@@ -1,60 +1,71 @@
+// Imports the user's list of workload clusters and converts it to cluster profiles.
+
 import {extent, groups} from "d3-array";
 import type {ClusterClass} from "../scenario/field-kinds.js";
 import {fields} from "../scenario/fields.js";
 import {type Count, classCounts, leastOf, sumOfClasses} from "../scenario/parse.js";
 import {freeName, MOST_NAME} from "../text/parse.js";
 import {grouped} from "./grouping.js";
-import {type ListTables, namesOf, readList, said} from "./list.js";
-
-type Row = ReturnType<typeof readList>["rows"][number];
+import {type ImportedList, type InventoryRow, type ListTables, namesOf, readList, said} from "./list.js";
 
 /**
- * The classes of a list with a row for each class or for each cluster, and what to say of how they came about.
+ * Parses a table with one row per cluster or cluster profile. Returns the profiles and notes on any adjustments.
  *
- * @throws Error with what is wrong, in words that follow the name of a file
+ * @throws Error whose message is meant to follow the file name
  */
-export function readClusters(text: string, tables: ListTables) {
+export function readClusters(text: string, tables: ListTables): ImportedList<ClusterClass[]> {
   const {rows, notes, has} = readList(text, "classes", tables);
-  const all = rows.map((row) => classOf(row, has("workers") && has("controlPlaneMachines")));
-  const listed = all.filter((row) => !isEmpty(row)).map(withOddControlPlane);
+  const allRows = rows.map((row) => parseProfile(row, has("workers") && has("controlPlaneMachines")));
+  const listed = allRows.filter((row) => !isEmpty(row)).map(withOddControlPlane);
   if (!listed.length) throw new Error(said(tables, "empty"));
+
   if (!has("controlPlaneMachines")) notes.push(said(tables, "clusters/assumed"));
-  const twice = groups(listed, ({name}) => name).flatMap(([, same]) => same[1] ?? []);
-  for (const [id, some] of Object.entries({empty: all.filter(isEmpty), even: all.filter(isEven), twice}))
-    if (some.length) notes.push(said(tables, `clusters/${id}`, {names: namesOf(some)}));
-  if (listed.length <= fields.classes.most) return {value: withNames(listed), notes};
+  const duplicates = groups(listed, ({name}) => name).flatMap(([, sameName]) => sameName[1] ?? []);
+  for (const [id, profiles] of Object.entries({
+    empty: allRows.filter(isEmpty),
+    even: allRows.filter(hasEvenControlPlane),
+    twice: duplicates
+  }))
+    if (profiles.length) notes.push(said(tables, `clusters/${id}`, {names: namesOf(profiles)}));
+  if (listed.length <= fields.classes.most) return {value: withValidNames(listed), notes};
+
   const {classes, members} = grouped(listed, fields.classes.most);
-  const merged = members.flatMap((some) => {
-    const [workers, deployments] = [spanOf(some, "workers"), spanOf(some, "machineDeployments")];
-    return workers || deployments ? said(tables, "clusters/merged", {names: namesOf(some), workers, deployments}) : [];
+  const merged = members.flatMap((profiles) => {
+    const workers = formatRange(profiles, "workers");
+    const deployments = formatRange(profiles, "machineDeployments");
+    return workers || deployments
+      ? said(tables, "clusters/merged", {names: namesOf(profiles), workers, deployments})
+      : [];
   });
   const counts = {rows: listed.length, classes: classes.length, ...sumOfClasses(classes)};
-  return {value: withNames(classes), notes: [...notes, said(tables, "clusters/grouped", counts), ...merged]};
+  return {value: withValidNames(classes), notes: [...notes, said(tables, "clusters/grouped", counts), ...merged]};
 }
 
 const isEmpty = (row: ClusterClass) => row.controlPlaneMachines + row.workers === 0;
-const isEven = (row: ClusterClass) => [2, 4].includes(row.controlPlaneMachines);
+const hasEvenControlPlane = (row: ClusterClass) => [2, 4].includes(row.controlPlaneMachines);
 
 const withOddControlPlane = (row: ClusterClass) =>
-  isEven(row) ? {...row, controlPlaneMachines: row.controlPlaneMachines - 1, workers: row.workers + 1} : row;
+  hasEvenControlPlane(row)
+    ? {...row, controlPlaneMachines: row.controlPlaneMachines - 1, workers: row.workers + 1}
+    : row;
 
-function spanOf(rows: readonly ClusterClass[], key: Count): string {
-  const [least, most] = extent(rows, (row) => row[key]);
-  return least === most ? "" : `${least} to ${most}`;
+function formatRange(rows: readonly ClusterClass[], key: Count): string {
+  const [min, max] = extent(rows, (row) => row[key]);
+  return min === max ? "" : `${min} to ${max}`;
 }
 
-function classOf({name, cell, number}: Row, hasRoles: boolean): ClusterClass {
+function parseProfile({name, cell, number}: InventoryRow, hasRoles: boolean): ClusterClass {
   const count = (key: Count) => number(key, {whole: true, min: leastOf(key), max: classCounts[key]});
-  const planes = count("controlPlaneMachines");
-  const machines = hasRoles ? 0 : (number("machines", {whole: true, min: planes ?? 0}) ?? 0);
-  const controlPlaneMachines = planes ?? (machines >= 3 ? 3 : Math.min(machines, 1));
+  const listedControlPlanes = count("controlPlaneMachines");
+  const machines = hasRoles ? 0 : (number("machines", {whole: true, min: listedControlPlanes ?? 0}) ?? 0);
+  const controlPlaneMachines = listedControlPlanes ?? (machines >= 3 ? 3 : Math.min(machines, 1));
   const workers = hasRoles ? (count("workers") ?? 0) : machines - controlPlaneMachines;
   const machineDeployments = cell("machineDeployments") ? (count("machineDeployments") ?? 1) : 1;
   return {name, clusters: count("clusters") ?? 1, controlPlaneMachines, workers, machineDeployments};
 }
 
-/** Names as classes may have them: short, each once, and without what parts them in a link. */
-function withNames(classes: readonly ClusterClass[]): ClusterClass[] {
+/** Makes profile names short and unique, and removes the commas and colons that separate profiles in a link. */
+function withValidNames(classes: readonly ClusterClass[]): ClusterClass[] {
   const taken: string[] = [];
   return classes.map((row) => {
     const name = freeName(row.name.replace(/\s*[,:]\s*/g, " ").trim(), taken, MOST_NAME);

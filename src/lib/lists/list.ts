@@ -1,3 +1,6 @@
+// Reads the tables that users export from other tools: cluster lists, host lists and vendor quotes. It recognizes
+// columns by their common headings, and skips total rows and rows that should not count.
+
 import type {Operations} from "../catalog/tables.js";
 import {formatMessage} from "../model/messages.js";
 import type {MessageParams} from "../text/message-template.js";
@@ -5,62 +8,108 @@ import {type NumberOptions, readNumber} from "../text/numbers.js";
 import {quoted} from "../text/parse.js";
 import {numbersIn, readTextTable, type TableForm, type TableRow, withoutTotals} from "../text/tables.js";
 
-/** The tables of data/lists, which are loaded when somebody gives a file. */
+/** The tables in data/lists, which are only loaded when the user imports a file. */
 export type ListTables = Pick<Operations, "headings" | "quoted" | "listSentences">;
 
-/** A list has the columns of one of these sets; data/lists/headings.csv says what people and their tools call them. */
-const needs = {
+/** A scenario value that was imported from a file, with notes that tell the user how the file was interpreted. */
+export interface ImportedList<T> {
+  readonly value: T;
+  readonly notes: string[];
+}
+
+/** One data row of an imported table. */
+export interface InventoryRow {
+  /** The row's position in the file, for use in messages. */
+  readonly place: string;
+  readonly name: string;
+  /** Returns a cell's text, or "" if the table has no such column. */
+  readonly cell: (column: string) => string;
+  /**
+   * Parses a cell as a number. Returns `undefined` if the table has no such column, and throws if the cell is invalid.
+   */
+  readonly number: (column: string, options: NumberOptions) => number | undefined;
+}
+
+/** The data rows of an imported table. */
+export interface InventoryTable {
+  readonly rows: InventoryRow[];
+  /** Messages that list the skipped rows. */
+  readonly notes: string[];
+  /** Returns whether the table has a column. */
+  readonly has: (column: string) => boolean;
+}
+
+/** A recognized column, with its index (`at`) in the header row. */
+type MatchedColumn = ListTables["headings"][number] & {readonly at: number};
+
+/** The rules that recognize the header row and the columns of an imported table. */
+export interface InventoryTableForm extends TableForm {
+  readonly most: number;
+  /** Matches header cells to columns. If two headings name one column, the first in headings.csv wins. */
+  readonly columnsIn: (cells: readonly string[]) => Map<string, MatchedColumn>;
+}
+
+/** Each kind of list must have one of these column sets. data/lists/headings.csv maps common headings to columns. */
+const requiredColumns = {
   classes: [["controlPlaneMachines", "workers"], ["machines"]],
   ownHosts: [["cores", "memoryGiB"]],
   quote: [["price"]]
 };
-type List = keyof typeof needs;
+type ListKind = keyof typeof requiredColumns;
 
-const MOST_ROWS = 50_000;
+const MAX_ROWS = 50_000;
 
-export const said = ({listSentences}: ListTables, id: string, fillings?: MessageParams) =>
-  formatMessage({sentences: listSentences}, id, fillings);
+/** Formats one of the messages about imported lists. */
+export const said = ({listSentences}: ListTables, id: string, params?: MessageParams): string =>
+  formatMessage({sentences: listSentences}, id, params);
 
-const plain = (heading: string) => heading.toLowerCase().replace(/[^\p{L}#%]/gu, "");
+const normalizeHeading = (heading: string) => heading.toLowerCase().replace(/[^\p{L}#%]/gu, "");
 
-/** `columnsIn` gives the columns that a row names; of two headings for one the first in the table counts. */
-export function listForm(list: List, tables: ListTables) {
-  const known = tables.headings.flatMap((row) => row.headings.map((heading) => ({...row, heading: plain(heading)})));
-  const own = known.filter((row) => row.list === list).reverse();
-  const headings = new Set(own.map(({heading}) => heading));
+/** Builds the rules that recognize the header row and the columns of a cluster list, host list or quote. */
+export function listForm(list: ListKind, tables: ListTables): InventoryTableForm {
+  const known = tables.headings.flatMap((row) =>
+    row.headings.map((heading) => ({...row, heading: normalizeHeading(heading)}))
+  );
+  const listHeadings = known.filter((row) => row.list === list).reverse();
+  const headings = new Set(listHeadings.map(({heading}) => heading));
+
   const columnsIn = (cells: readonly string[]) => {
-    const names = cells.map(plain).map((name) => (headings.has(name) ? name : name.replace("#", "")));
-    const found = own.filter(({heading}) => names.includes(heading));
+    const names = cells.map(normalizeHeading).map((name) => (headings.has(name) ? name : name.replace("#", "")));
+    const found = listHeadings.filter(({heading}) => names.includes(heading));
     return new Map(found.map((row) => [row.column, {...row, at: names.indexOf(row.heading)}]));
   };
-  const isEnough = (columns: ReadonlyMap<string, unknown>) =>
-    columns.has("name") && needs[list].some((set) => set.every((column) => columns.has(column)));
-  const isHeader: TableForm["isHeader"] = (names) => isEnough(columnsIn(names));
-  return {columns: said(tables, `columns/${list}`), isHeader, most: MOST_ROWS + 1, columnsIn};
+
+  const hasRequiredColumns = (columns: ReadonlyMap<string, unknown>) =>
+    columns.has("name") && requiredColumns[list].some((set) => set.every((column) => columns.has(column)));
+  const isHeader: TableForm["isHeader"] = (names) => hasRequiredColumns(columnsIn(names));
+  return {columns: said(tables, `columns/${list}`), isHeader, most: MAX_ROWS + 1, columnsIn};
 }
 
 /**
- * The rows of a list, without totals and without those that a column rules out, which `notes` name.
+ * Parses an imported table into rows. Total rows and rows that a column value excludes are skipped and listed in
+ * `notes`.
  *
- * @throws Error with what is wrong, in words that follow the name of a file; so does `number` of a row
+ * @throws Error whose message is meant to follow the file name
  */
-export function readList(text: string, list: List, tables: ListTables) {
+export function readList(text: string, list: ListKind, tables: ListTables): InventoryTable {
   const form = listForm(list, tables);
-  const {rows, header, filled, separator, problem} = readTextTable(text, form);
+  const {rows, header, filled: nonEmptyRows, separator, problem} = readTextTable(text, form);
   if (problem) throw new Error(problem);
   const names = header?.cells;
-  const got = quoted(filled[0]?.cells.join(", ").replace(/\s+/g, " ") ?? "", 100);
+  const got = quoted(nonEmptyRows[0]?.cells.join(", ").replace(/\s+/g, " ") ?? "", 100);
   if (!names)
-    throw new Error(said(tables, filled.length ? `unnamed/${list}` : "nothing", {columns: form.columns, got}));
-  if (rows.length > form.most) throw new Error(said(tables, "long", {most: MOST_ROWS}));
+    throw new Error(said(tables, nonEmptyRows.length ? `unnamed/${list}` : "nothing", {columns: form.columns, got}));
+  if (rows.length > form.most) throw new Error(said(tables, "long", {most: MAX_ROWS}));
+
   const columns = form.columnsIn(names);
-  const places = [...columns.values()].flatMap(({column, at}) => (column === "name" ? [] : at));
-  const {parts, notes} = withoutTotals(filled, columns.get("name")?.at ?? 0, places);
-  const numbers = filled.flatMap(({cells}) => places.map((at) => cells[at] ?? ""));
-  const written = numbersIn(numbers, separator);
-  const rowOf = ({place, cells}: TableRow) => {
+  const numberIndexes = [...columns.values()].flatMap(({column, at}) => (column === "name" ? [] : at));
+  const {parts: dataRows, notes} = withoutTotals(nonEmptyRows, columns.get("name")?.at ?? 0, numberIndexes);
+  const numbers = nonEmptyRows.flatMap(({cells}) => numberIndexes.map((at) => cells[at] ?? ""));
+  const numberFormat = numbersIn(numbers, separator);
+
+  const toInventoryRow = ({place, cells}: TableRow): InventoryRow => {
     const cell = (column: string) => cells[columns.get(column)?.at ?? -1] ?? "";
-    /** Undefined where the list has no such column. Of "2/3" machines three are wanted, and programs print none as nothing. */
+    // "2/3" machines means that three are desired. CLIs print zero as an empty cell or "<none>".
     const number = (column: string, options: NumberOptions) => {
       const {at, times = 1} = columns.get(column) ?? {};
       if (at === undefined) return undefined;
@@ -68,22 +117,32 @@ export function readList(text: string, list: List, tables: ListTables) {
         cell(column)
           .replace(/^\d+ ?\/ ?|^<none>$/, "")
           .replace(/GB$/, "GiB") || (separator === " " ? "0" : "");
-      const read = readNumber(amount, {min: 0, ...written, ...options, ...(times < 1 && {whole: true, max: 1e9})});
-      if ("problem" in read) throw new Error(`${place}, column ${names[at]}: ${read.problem}`);
-      return read.value * times;
+      const parsed = readNumber(amount, {
+        min: 0,
+        ...numberFormat,
+        ...options,
+        ...(times < 1 && {whole: true, max: 1e9})
+      });
+      if ("problem" in parsed) throw new Error(`${place}, column ${names[at]}: ${parsed.problem}`);
+      return parsed.value * times;
     };
     return {place, name: cell("name") || place, cell, number};
   };
-  let kept = parts.map(rowOf);
+
+  let included = dataRows.map(toInventoryRow);
   for (const {column, at, leftOutAt} of columns.values()) {
-    const isOut = ({cell}: (typeof kept)[number]) => leftOutAt.includes(cell(column).toLowerCase());
-    const out = kept.filter(isOut);
-    if (out[0])
-      notes.push(said(tables, "left-out", {names: namesOf(out), heading: names[at], value: out[0].cell(column)}));
-    kept = kept.filter((row) => !isOut(row));
+    const isExcluded = ({cell}: InventoryRow) => leftOutAt.includes(cell(column).toLowerCase());
+    const excluded = included.filter(isExcluded);
+    if (excluded[0])
+      notes.push(
+        said(tables, "left-out", {names: namesOf(excluded), heading: names[at], value: excluded[0].cell(column)})
+      );
+    included = included.filter((row) => !isExcluded(row));
   }
-  if (!kept.length) throw new Error(said(tables, "empty"));
-  return {rows: kept, notes, has: (column: string) => columns.has(column)};
+
+  if (!included.length) throw new Error(said(tables, "empty"));
+  return {rows: included, notes, has: (column: string) => columns.has(column)};
 }
 
-export const namesOf = (rows: readonly {readonly name: string}[]) => rows.map(({name}) => quoted(name));
+/** Returns the name of each row in quotation marks, for use in a message. */
+export const namesOf = (rows: readonly {readonly name: string}[]): string[] => rows.map(({name}) => quoted(name));

@@ -1,45 +1,85 @@
+// Interprets a hardware vendor's quote and suggests the price overrides that it implies.
+
 import {greatest, rollup, sum} from "d3-array";
 import type {PriceBook} from "../catalog/price-books.js";
 import {priceBookForm} from "../cost/custom-price-rows.js";
 import {plainText, quoted} from "../text/parse.js";
 import {readTextTable, type TableForm} from "../text/tables.js";
-import {type ListTables, listForm, readList, said} from "./list.js";
+import {type InventoryRow, type ListTables, listForm, readList, said} from "./list.js";
 
-const [SERVER, CORES] = ["onprem/server-usd", "onprem/cores"];
-const [LONGEST_NAME, MOST_LINES] = [500, 20];
+const SERVER_PRICE_ID = "onprem/server-usd";
+const CORES_ID = "onprem/cores";
+const MAX_NAME_LENGTH = 500;
+const MAX_LINES = 20;
+
+/** The prices that a vendor's quote suggests. */
+export interface QuoteSuggestions {
+  /** Messages that tell the user which price IDs each row matches. */
+  readonly lines: string[];
+  /** The suggested overrides for one server, by price ID. */
+  readonly prices: Record<string, number>;
+}
+
+interface QuoteItem {
+  readonly place: string;
+  readonly name: string;
+  readonly count: number;
+  readonly usd: number;
+  /** The amount that the item supplies of each parameter it mentions, such as cores, by parameter ID. */
+  readonly amounts: ReadonlyMap<string, number>;
+}
 
 /**
- * What a vendor's quote may mean: the ids that fit each row, and the prices of its dearest server with the parts in it. Whether
- * its own row has those parts already only a reader knows, so these are offered and not used. Undefined for what is no quote.
+ * Matches the rows of a vendor's quote to price IDs, and totals the most expensive server with its components. The
+ * prices are only suggestions, because the server's row may already include the components. Returns `undefined` if the
+ * text is not a quote.
  *
- * @throws Error that names row and column of what is no number
+ * @throws Error that names the row and column of an invalid number
  */
-export function readQuote(text: string, book: PriceBook, tables: ListTables) {
-  const isOf = ({isHeader}: TableForm) => readTextTable(text, {isHeader, most: MOST_LINES}).header !== undefined;
-  if (isOf(priceBookForm) || !isOf(listForm("quote", tables))) return undefined;
-  const priced = readList(text, "quote", tables).rows.filter(({cell}) => cell("price") && cell("name")); // no sums
-  const rows = priced.map(({place, name, number}) => {
-    const [count = 1, usd = 0] = [number("quantity", {whole: true, min: 1}), number("price", {unit: "USD", min: -1e9})];
-    const found = tables.quoted.flatMap(({id, pattern}) => {
-      const [words, times = 1, size = "1"] =
-        new RegExp(pattern, "i").exec(plainText(name.slice(0, LONGEST_NAME))) ?? [];
-      return words ? [[id, count * Number(times) * Number(size.replace(",", "."))] as const] : [];
-    });
-    return {place, name, count, usd, has: new Map(found)};
-  });
-  const servers = rows.filter(({has}) => has.has(SERVER));
+export function readQuote(text: string, book: PriceBook, tables: ListTables): QuoteSuggestions | undefined {
+  const hasHeader = ({isHeader}: TableForm) => readTextTable(text, {isHeader, most: MAX_LINES}).header !== undefined;
+  if (hasHeader(priceBookForm) || !hasHeader(listForm("quote", tables))) return undefined;
+
+  // Rows without a name are subtotals.
+  const pricedRows = readList(text, "quote", tables).rows.filter(({cell}) => cell("price") && cell("name"));
+  const items = pricedRows.map((row) => parseQuoteItem(row, tables));
+
+  const servers = items.filter(({amounts}) => amounts.has(SERVER_PRICE_ID));
   const server = greatest(servers, ({usd}) => usd);
-  const isPart = ({has}: (typeof rows)[number]) => (has.has(SERVER) ? has.size > 1 && !has.has(CORES) : has.size > 0);
-  const parts = server ? rows.filter((row) => row === server || isPart(row)) : [];
-  const amounts = parts.flatMap(({count, usd, has}) => [...new Map(has).set(SERVER, count * usd)]);
-  const each = (all: typeof amounts) => Number((sum(all, ([, amount]) => amount) / (server?.count ?? 1)).toFixed(2));
-  const lines = rows.slice(0, MOST_LINES).map((row) => {
-    const words = row.name.toLowerCase().split(/[\s,;()]+/);
-    const named = [...book.instances, ...book.services].filter(({item}) => words.includes(item.toLowerCase()));
-    const ids = parts.includes(row) ? [...new Set([SERVER, ...row.has.keys()])] : named.map(({id}) => id);
-    return said(tables, "quote/fits", {row: `${row.place}, ${quoted(row.name)}`, ids});
+  const serverItems = server ? items.filter((item) => item === server || isServerComponent(item)) : [];
+  const entries = serverItems.flatMap(({count, usd, amounts}) => [
+    ...new Map(amounts).set(SERVER_PRICE_ID, count * usd)
+  ]);
+  const sumPerServer = (matching: typeof entries) =>
+    Number((sum(matching, ([, amount]) => amount) / (server?.count ?? 1)).toFixed(2));
+
+  const lines = items.slice(0, MAX_LINES).map((item) => {
+    const tokens = item.name.toLowerCase().split(/[\s,;()]+/);
+    const mentioned = [...book.instances, ...book.services].filter((row) => tokens.includes(row.item.toLowerCase()));
+    const ids = serverItems.includes(item)
+      ? [...new Set([SERVER_PRICE_ID, ...item.amounts.keys()])]
+      : mentioned.map(({id}) => id);
+    return said(tables, "quote/fits", {row: `${item.place}, ${quoted(item.name)}`, ids});
   });
   const offer = server ? [said(tables, "quote/server", {servers: server.count})] : [];
-  const prices = Object.fromEntries(rollup(amounts, each, ([id]) => id));
+  const prices = Object.fromEntries(rollup(entries, sumPerServer, ([id]) => id));
   return {lines: [said(tables, "quote/asked"), ...lines, ...offer], prices};
+}
+
+function parseQuoteItem({place, name, number}: InventoryRow, tables: ListTables): QuoteItem {
+  const count = number("quantity", {whole: true, min: 1}) ?? 1;
+  const usd = number("price", {unit: "USD", min: -1e9}) ?? 0;
+  const amounts = tables.quoted.flatMap(({id, pattern}) => {
+    const [match, times = 1, size = "1"] =
+      new RegExp(pattern, "i").exec(plainText(name.slice(0, MAX_NAME_LENGTH))) ?? [];
+    return match ? [[id, count * Number(times) * Number(size.replace(",", "."))] as const] : [];
+  });
+  return {place, name, count, usd, amounts: new Map(amounts)};
+}
+
+/**
+ * Returns whether an item is a component. A row that mentions a server counts if it lists memory or disks but no cores.
+ */
+function isServerComponent({amounts}: QuoteItem): boolean {
+  return amounts.has(SERVER_PRICE_ID) ? amounts.size > 1 && !amounts.has(CORES_ID) : amounts.size > 0;
 }
