@@ -1,3 +1,6 @@
+// Computes the blast radius of a zone, management cluster or region failure: the workload clusters and machines that go
+// down, and those that keep running unmanaged.
+
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {fractionOf, sumOver, sumValues} from "../engine/common-formulas.js";
@@ -10,102 +13,115 @@ import {contextOfPart, subfleetsOf} from "../sizing/base/environments.js";
 import type {DemandValues} from "../sizing/demand/demand.js";
 import {hostedClusters} from "../sizing/demand/hosted-control-planes.js";
 
-/** What may fail as one, the smallest first; a site is one of the zones or buildings that a region's nodes stand in. */
+/** The failure domains, from smallest to largest. A "site" is a zone or building within a region. */
 export const failureScopes = ["site", "management-cluster", "region"] as const;
 export type FailureScope = (typeof failureScopes)[number];
 
+/** The blast radius of one failure. */
 export interface LossValues {
   readonly scope: FailureScope;
-  /** The management cluster or the region that fails; for a site the region that it is in. */
+  /** The management cluster or region that fails. For a zone failure, it is the zone's region. */
   readonly id: string;
   readonly region: string;
-  /** Workload clusters and machines that run in what fails, or have their control planes there: they go down with it. */
+  /**
+   * The workload clusters and machines that go down, because they or their control planes run in the failure domain.
+   */
   readonly down: PartLoad;
-  /** Those that run on, while nobody creates, scales, upgrades or repairs their machines. */
+  /** The workload clusters and machines that keep running, but without scaling, upgrades or repairs. */
   readonly unmanaged: PartLoad;
-  /** Workload clusters that are down or unmanaged, of all. */
+  /** The fraction of all workload clusters that are down or unmanaged. */
   readonly clusterShare: Value;
 }
 
+/** Returns the assumed number of zones in each region. */
 export function sitesOf(catalog: Catalog): Value {
   return layoutConstant("sites", catalog).likely;
 }
 
-/** Whether the etcd of a management cluster keeps no majority without the site that has the most of its members. */
+/** Returns whether a management cluster's etcd loses quorum when the zone with the most members fails. */
 function losesQuorum(id: string, {bill}: PlanValues, catalog: Catalog): boolean {
   const line = bill.find(({hostsEtcd, managementCluster}) => hostsEtcd && managementCluster === id);
-  if (!line) return false; // the cloud runs the control plane, in sites of its own
-  const [members, sites] = [numberOf(line.nodes.plan), numberOf(sitesOf(catalog))];
+  if (!line) return false; // The cloud provider runs the control plane across its own zones.
+
+  const members = numberOf(line.nodes.plan);
+  const sites = numberOf(sitesOf(catalog));
   return members - Math.ceil(members / sites) <= members / 2;
 }
 
-/** Machines of a site, and the workload clusters whose only control-plane machine is among them. */
-function downWithSite(region: string, {management, scenario}: PlanValues, catalog: Catalog): PartLoad {
-  const there = management.regions.find(({name}) => name === region);
+/** Counts the machines in one zone, and the workload clusters whose only control plane machine is among them. */
+function countDownInZone(region: string, {management, scenario}: PlanValues, catalog: Catalog): PartLoad {
+  const regionLoad = management.regions.find(({name}) => name === region);
   const sites = sitesOf(catalog);
-  const inSite = (what: string, unit: string, all: Value | undefined, share: number) => {
-    const there = all ?? fromScenario("regions", `None in ${region}`, unit, 0);
+  const inZone = (what: string, unit: string, total: Value | undefined, share: number) => {
+    const regionTotal = total ?? fromScenario("regions", `None in ${region}`, unit, 0);
     const lost = fromScenario("controlPlaneMachines", `Share of ${unit} exposed to a zone failure`, "", share);
-    // spread as evenly as can be: the fullest
+    // Machines are spread as evenly as possible, and the fullest zone fails.
     return figure(`${what} in one zone`, unit)`
-      ceil({region total}${there} × {share}${lost} / {zones}${sites})`;
+      ceil({region total}${regionTotal} × {share}${lost} / {zones}${sites})`;
   };
   return {
-    clusters: inSite("Workload clusters", "clusters", there?.workloadClusters, shareOfSingles(scenario)),
-    machines: inSite("Machines", "machines", there?.machines, 1)
+    clusters: inZone("Workload clusters", "clusters", regionLoad?.workloadClusters, singleControlPlaneShare(scenario)),
+    machines: inZone("Machines", "machines", regionLoad?.machines, 1)
   };
 }
 
-/** The share of workload clusters with one control-plane machine, which no other site stands in for. */
-function shareOfSingles({classes, clusters, machines, controlPlaneMachines}: Scenario): number {
-  const singles = classes.filter((each) => each.controlPlaneMachines === 1);
-  if (classes.length) return singles.reduce((sum, each) => sum + each.clusters, 0) / clusters;
+/** Returns the fraction of workload clusters that have a single control plane machine, and so no zone redundancy. */
+function singleControlPlaneShare({classes, clusters, machines, controlPlaneMachines}: Scenario): number {
+  const singles = classes.filter((profile) => profile.controlPlaneMachines === 1);
+  if (classes.length) return singles.reduce((sum, profile) => sum + profile.clusters, 0) / clusters;
   const isSingle = controlPlaneMachines === 1 || (controlPlaneMachines > 0 && machines < 2 * clusters);
   return isSingle ? 1 : 0;
 }
 
+/** Computes the blast radius of losing a zone, the largest management cluster and each region of a plan. */
 export function lossesOf(plan: PlanValues, catalog: Catalog): LossValues[] {
-  const largest = largestOf(plan.demand.managementClusters);
-  const regions = plan.management.regions.map(({name}) => regionLoss(name, plan, catalog));
+  const largest = findLargestCluster(plan.demand.managementClusters);
+  const regions = plan.management.regions.map(({name}) => computeRegionLoss(name, plan, catalog));
   if (!largest) return regions;
-  return [siteLoss(largest.region, plan, catalog), managementLoss(largest, plan, catalog), ...regions];
+  return [
+    computeZoneLoss(largest.region, plan, catalog),
+    computeManagementClusterLoss(largest, plan, catalog),
+    ...regions
+  ];
 }
 
-/** Its members stand in several sites: etcd goes on where more than half of them are left. */
-function siteLoss(region: string, plan: PlanValues, catalog: Catalog): LossValues {
-  const parts = plan.demand.managementClusters.filter((part) => part.region === region);
-  const stopped = parts.filter(({id}) => losesQuorum(id, plan, catalog));
-  const down = downWithSite(region, plan, catalog);
-  return lossOf("site", region, region, down, loadOf(`managed from ${region}`, stopped), plan);
+/** Computes the blast radius of a zone failure. A management cluster survives if its etcd keeps quorum. */
+function computeZoneLoss(region: string, plan: PlanValues, catalog: Catalog): LossValues {
+  const managementClusters = plan.demand.managementClusters.filter((cluster) => cluster.region === region);
+  const stopped = managementClusters.filter(({id}) => losesQuorum(id, plan, catalog));
+  const down = countDownInZone(region, plan, catalog);
+  return buildLoss("site", region, region, down, sumLoads(`managed from ${region}`, stopped), plan);
 }
 
-/** What it manages runs on without a manager, but for control planes that it hosts. */
-function managementLoss(part: DemandValues, plan: PlanValues, catalog: Catalog): LossValues {
-  const {id, region, clusters, machines} = part;
+/** Computes the blast radius of a management cluster failure. Hosted control planes go down; the rest is unmanaged. */
+function computeManagementClusterLoss(cluster: DemandValues, plan: PlanValues, catalog: Catalog): LossValues {
+  const {id, region, clusters, machines} = cluster;
   const {down, unmanaged} = withHosted(noLoad(), {clusters, machines}, [
     {clusters, context: contextOfPart(id, plan.management, createSizingContext(plan.scenario, catalog))}
   ]);
-  return lossOf("management-cluster", id, region, down, unmanaged, plan);
+  return buildLoss("management-cluster", id, region, down, unmanaged, plan);
 }
 
-/** What runs in the region is down; what it manages elsewhere runs on without a manager, but for control planes there. */
-function regionLoss(region: string, plan: PlanValues, catalog: Catalog): LossValues {
+/** Computes the blast radius of a region failure, including clusters in other regions that it manages or hosts. */
+function computeRegionLoss(region: string, plan: PlanValues, catalog: Catalog): LossValues {
   const {management} = plan;
   const loadsIn = (regions: typeof management.regions, isHit: (region: (typeof regions)[number]) => boolean) =>
     regions.filter(isHit).map(({name: id, workloadClusters: clusters, machines}) => ({id, clusters, machines}));
+
   const where = `in other regions, managed from ${region}`;
-  const afar = subfleetsOf(createSizingContext(plan.scenario, catalog)).map(({context}, index) => {
+  const remote = subfleetsOf(createSizingContext(plan.scenario, catalog)).map(({context}, index) => {
     const {regions} = management.environments?.[index] ?? management;
     const loads = loadsIn(regions, ({name, managedFrom}) => name !== region && managedFrom === region);
-    return {loads, clusters: loadOf(where, loads).clusters, context};
+    return {loads, clusters: sumLoads(where, loads).clusters, context};
   });
+
   const inRegion = loadsIn(management.regions, ({name}) => name === region);
-  const elsewhere = afar.flatMap(({loads}) => loads);
-  const {down, unmanaged} = withHosted(loadOf(`in ${region}`, inRegion), loadOf(where, elsewhere), afar);
-  return lossOf("region", region, region, down, unmanaged, plan);
+  const elsewhere = remote.flatMap(({loads}) => loads);
+  const {down, unmanaged} = withHosted(sumLoads(`in ${region}`, inRegion), sumLoads(where, elsewhere), remote);
+  return buildLoss("region", region, region, down, unmanaged, plan);
 }
 
-function lossOf(
+function buildLoss(
   scope: FailureScope,
   id: string,
   region: string,
@@ -114,50 +130,58 @@ function lossOf(
   {scenario}: PlanValues
 ): LossValues {
   const both = [withLocation("down", down.clusters), withLocation("unmanaged", unmanaged.clusters)];
-  const hit = sumValues("Workload clusters down or unmanaged", "clusters", both);
-  const all = fromScenario("clusters", "Workload clusters", "clusters", scenario.clusters);
-  const clusterShare = figure("Blast radius (share of workload clusters)", "ratio", fractionOf, hit, all);
+  const affected = sumValues("Workload clusters down or unmanaged", "clusters", both);
+  const total = fromScenario("clusters", "Workload clusters", "clusters", scenario.clusters);
+  const clusterShare = figure("Blast radius (share of workload clusters)", "ratio", fractionOf, affected, total);
   return {scope, id, region, down, unmanaged, clusterShare};
 }
 
-function loadOf(where: string, parts: readonly (PartLoad & {readonly id: string})[]): PartLoad {
+function sumLoads(where: string, loads: readonly (PartLoad & {readonly id: string})[]): PartLoad {
   return {
-    clusters: sumOver(`Workload clusters ${where}`, "clusters", parts, ({clusters}) => clusters),
-    machines: sumOver(`Machines ${where}`, "machines", parts, ({machines}) => machines)
+    clusters: sumOver(`Workload clusters ${where}`, "clusters", loads, ({clusters}) => clusters),
+    machines: sumOver(`Machines ${where}`, "machines", loads, ({machines}) => machines)
   };
 }
 
-export const noLoad = () => loadOf("affected", []);
+/** Returns a load of zero clusters and zero machines. */
+export const noLoad = (): PartLoad => sumLoads("affected", []);
 
-/** The management cluster with the most workload clusters, then machines; the first of equals. */
-const largestOf = (parts: readonly DemandValues[]) =>
-  greatest(parts, (a, b) => numberOf(a.clusters) - numberOf(b.clusters) || numberOf(a.machines) - numberOf(b.machines));
+/** Finds the management cluster with the most workload clusters. Ties go to the most machines, then to the first. */
+const findLargestCluster = (managementClusters: readonly DemandValues[]) =>
+  greatest(
+    managementClusters,
+    (a, b) => numberOf(a.clusters) - numberOf(b.clusters) || numberOf(a.machines) - numberOf(b.machines)
+  );
 
-/** Clusters whose control planes the management cluster hosts go down with it, though their machines run on. */
+/** Moves clusters with hosted control planes from unmanaged to down, even though their machines keep running. */
 function withHosted(
   down: PartLoad,
   unmanaged: PartLoad,
   byEnvironment: readonly {readonly clusters: Value; readonly context: SizingContext}[]
 ): Pick<LossValues, "down" | "unmanaged"> {
-  const shares = byEnvironment.flatMap((one) => hostedClusters(one, one.context) ?? []);
+  const shares = byEnvironment.flatMap((environment) => hostedClusters(environment, environment.context) ?? []);
   if (!shares.length || numberOf(unmanaged.clusters) === 0) return {down, unmanaged};
+
   const share = sumValues("Clusters with a hosted control plane", "clusters", shares);
-  // A share of the clusters of each class, as whole clusters.
+  // The hosted share of each cluster profile can be fractional, so the total is rounded.
   const hosted = figure("Hosted control planes", "clusters")`round({clusters}${share})`;
-  const all = [
+  const downCounts = [
     withLocation("in the failure domain", down.clusters),
     withLocation("hosted in the failure domain", hosted)
   ];
   const others = figure("Workload clusters with their own control planes", "clusters");
   return {
-    down: {...down, clusters: sumValues("Workload clusters that go down", "clusters", all)},
+    down: {...down, clusters: sumValues("Workload clusters that go down", "clusters", downCounts)},
     unmanaged: {...unmanaged, clusters: others`max(0, {affected}${unmanaged.clusters} − {hosted}${hosted})`}
   };
 }
 
-/** Whether control planes go down whose machines run on: they come back from backups of their own etcd. */
+/**
+ * Returns whether a failure takes down hosted control planes, which must then be restored from their own etcd backups.
+ */
 export function losesHosted({scope, id, down}: LossValues, {management}: PlanValues): boolean {
   if (scope === "site") return false;
-  const own = scope === "region" ? management.regions.find(({name}) => name === id)?.workloadClusters : undefined;
-  return numberOf(down.clusters) > (own === undefined ? 0 : numberOf(own));
+  const clustersInRegion =
+    scope === "region" ? management.regions.find(({name}) => name === id)?.workloadClusters : undefined;
+  return numberOf(down.clusters) > (clustersInRegion === undefined ? 0 : numberOf(clustersInRegion));
 }

@@ -1,3 +1,5 @@
+// Declares the results of the failure analysis, picks the worst failure of each scope, and describes failures in words.
+
 import type {Catalog} from "../catalog/tables.js";
 import type {Role} from "../catalog/vocabulary.js";
 import {changeWords} from "../cost/purchase-summary.js";
@@ -12,76 +14,99 @@ import type {MissingHardware, OverLimit} from "./capacity.js";
 import {type FailureScope, failureScopes, type LossValues, losesHosted} from "./losses.js";
 
 /**
- * What becomes of the management, the best first: it goes on by itself; the others take it over with what they have, or
- * with more hardware, or cannot without passing a hard limit; or nothing is left and it is restored from a backup.
+ * The possible outcomes of a failure for the management plane, from best to worst: it keeps running, it fails over on
+ * existing hardware, it fails over with more hardware, failover would exceed a hard limit, or it needs a restore.
  */
 export const failureOutcomes = ["goes-on", "taken-over", "taken-over-with-more", "beyond-limits", "restored"] as const;
 export type FailureOutcome = (typeof failureOutcomes)[number];
 
+/** The effect of one failure on the management plane. */
 export interface Consequence {
   readonly outcome: FailureOutcome;
   readonly missing: MissingHardware;
-  /** Where what is missing is bought; undefined where every region has the same prices. */
+  /** The regions in which the missing hardware is bought, or `undefined` if all regions have the same prices. */
   readonly places: readonly string[] | undefined;
   readonly recoveryMinutes: Estimate<Value>;
+  /** The number of management clusters that can take over. */
   readonly takers: number;
+  /** The number of management clusters that rebuild the lost workload clusters. */
   readonly makers: number;
   readonly over: readonly OverLimit[];
-  /** Workload clusters that are down and may not be made anew in another region. */
+  /** The number of workload clusters that are down and may not be rebuilt in another region. */
   readonly stranded: Value;
 }
 
+/** The analysis of one failure: its blast radius, outcome and recovery time. */
 export interface FailureRowValues extends LossValues {
   readonly outcome: FailureOutcome;
-  /** Whether what still runs has a manager with what is bought, without a backup and within the hard limits. */
+  /** Whether all running clusters stay managed on the existing hardware, within hard limits and without a restore. */
   readonly survived: boolean;
   readonly missing: MissingHardware;
   /**
-   * How many limits are over once the others have taken over, and are not before.
+   * The number of limits that are exceeded after failover but not before.
    * @TJS-type integer
    */
   readonly limitsPassed: number;
-  /** Until every workload cluster that still runs is managed again; 0 where none loses its manager. */
+  /** The minutes until every running workload cluster is managed again, or 0 if none becomes unmanaged. */
   readonly recoveryMinutes: Estimate<Value>;
-  /** To create the machines of those that went down elsewhere, by all management clusters that are left or set up anew. */
+  /** The hours that the surviving or replacement management clusters need to recreate the lost machines. */
   readonly rebuildHours: Value;
   readonly message: string;
-  /** The same in few words, for columns: what stops, what it takes to go on, and the limits that are over then. */
+  /** Short phrases that describe what stops working. */
   readonly stops: readonly string[];
+  /** A short phrase that describes what recovery requires. */
   readonly takes: string;
+  /** Descriptions of the limits that are exceeded after failover. */
   readonly exceeds: readonly string[];
 }
 
+/** The blast radius of one failure, evaluated to plain numbers. */
 export type Loss = Evaluated<LossValues>;
+/** The analysis of one failure, evaluated to plain numbers. */
 export type FailureRow = Evaluated<FailureRowValues>;
 
-/** What a plan survives: a row for the worst site, for the largest management cluster, and for each region. */
+/** A plan's failure analysis, with one row for the worst zone, the largest management cluster and each region. */
 export interface Failure {
   readonly rows: readonly FailureRow[];
   readonly note: string;
 }
 
+/** The noun phrase for each failure scope, for use in sentences. */
 export const scopeWords = {site: "a zone", "management-cluster": "a management cluster", region: "a region"} as const;
 
-/** What a failure means: what it takes, who takes over, and what must stay. */
-export function failureWords(loss: LossValues, consequence: Consequence, plan: PlanValues, catalog: Catalog) {
+/** The text fields of a failure row. */
+export type FailureDescription = Pick<FailureRowValues, "message" | "stops" | "takes" | "exceeds">;
+
+/** Describes a failure: what stops, what failover requires and which clusters cannot move. */
+export function failureWords(
+  loss: LossValues,
+  consequence: Consequence,
+  plan: PlanValues,
+  catalog: Catalog
+): FailureDescription {
   const {scope, id, region, down, unmanaged} = loss;
-  const [dead, left] = [numberOf(down.clusters), numberOf(unmanaged.clusters)];
+  const downCount = numberOf(down.clusters);
+  const unmanagedCount = numberOf(unmanaged.clusters);
   const stranded = numberOf(consequence.stranded);
-  const time = left && formatDuration(numberOf(consequence.recoveryMinutes.likely));
-  const others = scope === "region" && plan.scenario.clusters - dead - left;
-  const part = formatMessage(catalog, `failure-part/${scope}`, {id, region});
-  const sentence = lossSentence({down: dead, unmanaged: left}, part, catalog, {time, others});
+  const time = unmanagedCount && formatDuration(numberOf(consequence.recoveryMinutes.likely));
+  const others = scope === "region" && plan.scenario.clusters - downCount - unmanagedCount;
+
+  const component = formatMessage(catalog, `failure-part/${scope}`, {id, region});
+  const sentence = lossSentence({down: downCount, unmanaged: unmanagedCount}, component, catalog, {time, others});
   const alsoLost = [
-    ...centralSentences(loss, plan, catalog),
+    ...describeGlobalTierLoss(loss, plan, catalog),
     ...(losesHosted(loss, plan) ? [formatMessage(catalog, "failure-hosted")] : [])
   ];
   const staying = stranded > 0 ? [formatMessage(catalog, "failure-stranded", {clusters: stranded, region})] : [];
-  const {sentences, takes, exceeds} = takeoverWords(loss, consequence, plan, catalog);
+  const {sentences, takes, exceeds} = describeFailover(loss, consequence, plan, catalog);
+
   return {
     message: [sentence, ...alsoLost, ...sentences, ...staying].join(" "),
     stops: [
-      formatMessage(catalog, dead || left ? "stops/some" : "stops/none", {down: dead, unmanaged: left}),
+      formatMessage(catalog, downCount || unmanagedCount ? "stops/some" : "stops/none", {
+        down: downCount,
+        unmanaged: unmanagedCount
+      }),
       ...alsoLost,
       ...staying
     ],
@@ -90,54 +115,69 @@ export function failureWords(loss: LossValues, consequence: Consequence, plan: P
   };
 }
 
+/** Formats a sentence that states how many clusters go down or become unmanaged when the named component fails. */
 export function lossSentence(
   {down, unmanaged}: {readonly down: number; readonly unmanaged: number},
-  part: string,
+  component: string,
   catalog: Catalog,
-  more: MessageParams = {}
+  params: MessageParams = {}
 ): string {
-  const what = down ? (unmanaged ? "both" : "down") : unmanaged ? "unmanaged" : "none";
-  return formatMessage(catalog, `failure-loss/${what}`, {part, down, unmanaged, ...more});
+  const variant = down ? (unmanaged ? "both" : "down") : unmanaged ? "unmanaged" : "none";
+  return formatMessage(catalog, `failure-loss/${variant}`, {part: component, down, unmanaged, ...params});
 }
 
-/** What stands in the first region for all of them. */
-function centralSentences({scope, region}: LossValues, {bill, scenario}: PlanValues, catalog: Catalog): string[] {
+/** Describes the effect of a region failure on the global tier, which runs in the first region. */
+function describeGlobalTierLoss({scope, region}: LossValues, {bill, scenario}: PlanValues, catalog: Catalog): string[] {
   if (scope !== "region") return [];
   const first = scenario.regions[0]?.name;
   const roles = bill.filter((line) => line.region === GLOBAL).map(({role}) => role);
-  const hasMetrics = !roles.every(isOfFleetController);
+  const hasMetrics = !roles.every(isFleetControllerRole);
   if (region !== first) return hasMetrics ? [formatMessage(catalog, "failure-metrics-elsewhere", {first, region})] : [];
-  const isFar = scenario.regions.length > 1;
+  const isMultiRegion = scenario.regions.length > 1;
   return [
-    ...(isFar && roles.some(isOfFleetController) ? [formatMessage(catalog, "failure-fleet-controller")] : []),
+    ...(isMultiRegion && roles.some(isFleetControllerRole) ? [formatMessage(catalog, "failure-fleet-controller")] : []),
     ...(hasMetrics ? [formatMessage(catalog, "failure-metrics")] : [])
   ];
 }
 
-function isOfFleetController(role: Role): boolean {
+function isFleetControllerRole(role: Role): boolean {
   return role.startsWith("fleet-") || role === "federation-controller";
 }
 
-/** Where a region took all that it managed down with it, there is something to take over once that is made anew. */
-function takeoverWords(loss: LossValues, consequence: Consequence, plan: PlanValues, catalog: Catalog) {
+/** Describes the failover. If a region's clusters all went down with it, failover only starts once they are rebuilt. */
+function describeFailover(loss: LossValues, consequence: Consequence, plan: PlanValues, catalog: Catalog) {
   const {scope, region, unmanaged} = loss;
   const {outcome, takers, over, missing, places} = consequence;
-  const isAnew = scope === "region" && !numberOf(unmanaged.clusters) && !plan.scenario.residency.includes(region);
-  const isBeyond = outcome === "beyond-limits";
-  const isTaken = outcome !== "goes-on" && outcome !== "restored";
+  const needsRebuild = scope === "region" && !numberOf(unmanaged.clusters) && !plan.scenario.residency.includes(region);
+  const exceedsHardLimit = outcome === "beyond-limits";
+  const failsOver = outcome !== "goes-on" && outcome !== "restored";
   const exceeds = over
-    .filter((limit) => isTaken && (isBeyond ? limit.class === "hard" : !limit.alreadyOver))
+    .filter((limit) => failsOver && (exceedsHardLimit ? limit.class === "hard" : !limit.alreadyOver))
     .map(({words}) => words);
-  const told = {takers, limits: exceeds.join(", and "), ...hardwareOf(missing, catalog), places, isAnew};
+
+  const params = {
+    takers,
+    limits: exceeds.join(", and "),
+    ...describeMissingHardware(missing, catalog),
+    places,
+    isAnew: needsRebuild
+  };
   const sentences = [
-    ...(outcome !== "goes-on" || scope === "site" ? [`takeover/${outcome}${isTaken && isAnew ? "/anew" : ""}`] : []),
-    ...(exceeds.length && !isBeyond ? ["takeover-limits"] : [])
-  ].map((id) => formatMessage(catalog, id, told));
-  return {sentences, takes: formatMessage(catalog, `takes/${outcome}`, told), exceeds};
+    ...(outcome !== "goes-on" || scope === "site"
+      ? [`takeover/${outcome}${failsOver && needsRebuild ? "/anew" : ""}`]
+      : []),
+    ...(exceeds.length && !exceedsHardLimit ? ["takeover-limits"] : [])
+  ].map((id) => formatMessage(catalog, id, params));
+  return {sentences, takes: formatMessage(catalog, `takes/${outcome}`, params), exceeds};
 }
 
-/** What it takes, and what that costs a month; larger machines may do without more nodes. */
-function hardwareOf({nodes, vcpu, memoryGiB, machines, month}: MissingHardware, catalog: Catalog): MessageParams {
+/**
+ * Returns the message parameters for missing hardware and its monthly cost. Larger VMs may suffice without new nodes.
+ */
+function describeMissingHardware(
+  {nodes, vcpu, memoryGiB, machines, month}: MissingHardware,
+  catalog: Catalog
+): MessageParams {
   const amounts = [
     [nodes, "nodes"],
     [vcpu, "vCPU"],
@@ -154,7 +194,7 @@ function hardwareOf({nodes, vcpu, memoryGiB, machines, month}: MissingHardware, 
 export function survivedSentence(failure: Pick<Failure, "rows">, catalog: Catalog): string {
   const worst = failureScopes.map((scope) => worstFailure(failure, scope));
   const overLimit = worst
-    .filter(limitsExceeded)
+    .filter(countExceededLimits)
     .map((row) =>
       formatMessage(catalog, "survives/beyond", {scope: scopeWords[row.scope], limits: row.exceeds.join(", and ")})
     );
@@ -180,71 +220,77 @@ export function describeRedundancyGap(failure: Pick<Failure, "rows">, catalog: C
   if (row.down.clusters > 0) return formatMessage(catalog, "redundancy/hosted", {down: row.down.clusters});
   if (row.outcome === "restored")
     return formatMessage(catalog, "redundancy/restore", {time: formatDuration(row.recoveryMinutes.likely)});
-  if (row.outcome === "beyond-limits" || limitsExceeded(row)) return overLimit(row);
+  if (row.outcome === "beyond-limits" || countExceededLimits(row)) return overLimit(row);
   if (row.outcome === "taken-over-with-more")
     return formatMessage(catalog, "redundancy/hardware", {vcpu: row.missing.vcpu});
 
   const region = worstFailure(failure, "region");
-  return limitsExceeded(region) ? overLimit(region) : "";
+  return countExceededLimits(region) ? overLimit(region) : "";
 }
 
 /**
- * Returns whether the management plane tolerates a failure: "yes", "no", or only with "more" hardware. Returns undefined if
- * the hardware is sufficient but failover exceeds a limit, which is reported separately.
+ * Returns whether the management plane tolerates a failure: "yes", "no", or only with "more" hardware. Returns
+ * undefined if the hardware is sufficient but failover exceeds a limit, which is reported separately.
  */
 function judgeTolerance(row: FailureRow): "yes" | "more" | "no" | undefined {
   if (managementAfterFailure(row) === "taken-over-with-more") return "more";
   if (!isManagedAgain(row)) return "no";
-  return limitsExceeded(row) ? undefined : "yes";
+  return countExceededLimits(row) ? undefined : "yes";
 }
 
-const limitsExceeded = (row: FailureRow) =>
+const countExceededLimits = (row: FailureRow) =>
   managementAfterFailure(row).startsWith("taken-over") ? row.limitsPassed : 0;
 
-/** A failure for a cell: "150 clusters cannot be changed for 37 min; restored elsewhere from a backup". */
+/** Summarizes a failure for a table cell: the affected clusters, the recovery time and the outcome. */
 export function shortFailure(failure: FailureRow, catalog: Catalog): string {
   const {scope, down, unmanaged, clusterShare, recoveryMinutes} = failure;
   const outcome = managementAfterFailure(failure);
   const hasOthers = outcome !== "goes-on" || (scope === "region" && clusterShare < 1);
   const time = formatDuration(recoveryMinutes.likely);
-  const said = [
+  const phrases = [
     down.clusters > 0 && formatMessage(catalog, "after-failure/down", {clusters: down.clusters}),
     unmanaged.clusters > 0 && formatMessage(catalog, "after-failure/unmanaged", {clusters: unmanaged.clusters, time}),
     !clusterShare && formatMessage(catalog, "after-failure/none"),
-    hasOthers && formatMessage(catalog, `after-failure/${outcome}`, {limits: limitsExceeded(failure)}),
+    hasOthers && formatMessage(catalog, `after-failure/${outcome}`, {limits: countExceededLimits(failure)}),
     failure.stops.includes(formatMessage(catalog, "failure-metrics")) && formatMessage(catalog, "after-failure/metrics")
   ];
-  return said.filter(Boolean).join("; ");
+  return phrases.filter(Boolean).join("; ");
 }
 
-/** The loss of its scope that takes most workload clusters, the first of equals. */
+/** Returns the failure with the largest blast radius in a scope. Ties go to the first. */
 export function worstLoss(losses: readonly Loss[], scope: FailureScope): Loss {
-  return worst(losses, scope, (a, b) => a.clusterShare - b.clusterShare);
+  return findWorstInScope(losses, scope, (a, b) => a.clusterShare - b.clusterShare);
 }
 
-/** The most API servers of workload clusters that one loss of a scope takes away. */
-export const mostDown = (losses: readonly Loss[], scope: FailureScope) =>
-  worst(losses, scope, (a, b) => a.down.clusters - b.down.clusters).down.clusters;
+/** Returns the largest number of workload clusters that a single failure in a scope takes down. */
+export const mostDown = (losses: readonly Loss[], scope: FailureScope): number =>
+  findWorstInScope(losses, scope, (a, b) => a.down.clusters - b.down.clusters).down.clusters;
 
-/** The failure of its scope after which the management fares worst, then the one that exceeds most limits, or lacks most. */
+/**
+ * Returns the failure with the worst outcome in a scope. Ties go to the most exceeded limits, then the most missing
+ * vCPU.
+ */
 export function worstFailure({rows}: Pick<Failure, "rows">, scope: FailureScope): FailureRow {
   const rank = ({outcome}: FailureRow) => failureOutcomes.indexOf(outcome);
-  return worst(
+  return findWorstInScope(
     rows,
     scope,
     (a, b) => rank(a) - rank(b) || a.limitsPassed - b.limitsPassed || a.missing.vcpu - b.missing.vcpu
   );
 }
 
-function worst<L extends Loss>(all: readonly L[], scope: FailureScope, compare: (a: L, b: L) => number): L {
-  const own = all.filter((loss) => loss.scope === scope); // every plan has a loss of each scope
-  return own.reduce((most, next) => (compare(next, most) > 0 ? next : most));
+function findWorstInScope<L extends Loss>(
+  losses: readonly L[],
+  scope: FailureScope,
+  compare: (a: L, b: L) => number
+): L {
+  const inScope = losses.filter((loss) => loss.scope === scope); // Every plan has a failure in each scope.
+  return inScope.reduce((max, next) => (compare(next, max) > 0 ? next : max));
 }
 
 /**
- * What becomes of the management of the clusters that still run, which every view says in the same words. A region takes
- * its clusters down with it, so that what is left may need nobody to take over, though a smaller loss did. Control planes
- * that went down with the management cluster that hosted them come back from backups, whoever takes over.
+ * Returns the outcome that all views show for the clusters that are still running. It can differ from `outcome`: a
+ * region failure may leave no clusters to fail over, and lost hosted control planes always need a restore from backup.
  */
 export function managementAfterFailure({survived, outcome, unmanaged}: FailureRow): FailureOutcome {
   if (survived) return unmanaged.clusters ? outcome : "goes-on";
@@ -252,12 +298,12 @@ export function managementAfterFailure({survived, outcome, unmanaged}: FailureRo
   return isFromBackups ? "restored" : outcome;
 }
 
-/** Whether what still runs has a manager again without a backup, maybe with more hardware. */
+/** Returns whether the running clusters can be managed again without a restore, possibly with more hardware. */
 export function isManagedAgain(row: FailureRow): boolean {
   return !["beyond-limits", "restored"].includes(managementAfterFailure(row));
 }
 
-/** Minutes until every cluster has its manager again; undefined where a failure leaves none without. */
+/** Returns the minutes until every cluster is managed again, or `undefined` if no cluster becomes unmanaged. */
 export function minutesWithoutManagement({recoveryMinutes}: Pick<FailureRow, "recoveryMinutes">): Estimate | undefined {
   return recoveryMinutes.likely ? recoveryMinutes : undefined;
 }
