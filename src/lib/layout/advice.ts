@@ -1,3 +1,5 @@
+// Recommends a layout from the answers to five questions, and shows how each alternative answer would change the plan.
+
 import type {Catalog} from "../catalog/tables.js";
 import {evaluateAsNumbers} from "../engine/value.js";
 import {countedWords} from "../failure/failure.js";
@@ -19,22 +21,25 @@ import {formatDuration, upperFirst} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
 import {layoutWords} from "./compare.js";
 
-/** An answer that can be given: whether the scenario gives it, what giving it sets, and which reason it then has. */
+/** One possible answer to a layout question. */
 interface Choice {
   readonly id: string;
+  /** Whether the scenario currently gives this answer. */
   readonly isGiven: boolean;
+  /** The scenario changes that select this answer. */
   readonly changes: ScenarioInput;
+  /** The ID of the message that explains this answer, if it differs from `id`. */
   readonly reason?: string;
-  readonly words?: MessageParams;
+  readonly params?: MessageParams;
 }
 
-/** What a fleet that names none is offered. */
-const usualEnvironments: readonly Environment[] = [
+/** The environments that are suggested for a fleet that defines none. */
+const defaultEnvironments: readonly Environment[] = [
   {name: "production", share: 0.7},
   {name: "test", share: 0.3}
 ];
-const USUAL_CUSTOMERS = 3;
-const USUAL_OUTAGES = ["none", 240, 0] as const;
+const DEFAULT_CUSTOMERS = 3;
+const DEFAULT_OUTAGE_MINUTES = ["none", 240, 0] as const;
 
 const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) => Choice[]>> = {
   remote(scenario) {
@@ -44,63 +49,65 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
       id: remoteManagement ? "yes" : "no",
       isGiven: scenario.remoteManagement === remoteManagement,
       changes: {remoteManagement},
-      words: {regions},
+      params: {regions},
       ...(special && {reason: special})
     }));
   },
   production({environments}) {
-    const own = environments.map(({sharesWith: _, ...environment}) => environment);
-    const [first, ...others] = own;
+    const separate = environments.map(({sharesWith: _, ...environment}) => environment);
+    const [first, ...others] = separate;
     const name = first?.name ?? "";
     const isAlone =
-      others.length > 0 && environments.every((one, at) => (at ? one.sharesWith !== name : !one.sharesWith));
-    const shared = own.map((one, at) => (at ? {...one, sharesWith: name} : one));
+      others.length > 0 &&
+      environments.every((environment, index) => (index ? environment.sharesWith !== name : !environment.sharesWith));
+    const shared = separate.map((environment, index) => (index ? {...environment, sharesWith: name} : environment));
     return [
       {id: "no", isGiven: !isAlone, changes: {environments: shared}},
       {
         id: "yes",
         isGiven: isAlone,
-        changes: {environments: others.length ? own : usualEnvironments},
-        words: {name, isAssumed: !others.length, others: others.map((one) => one.name)}
+        changes: {environments: others.length ? separate : defaultEnvironments},
+        params: {name, isAssumed: !others.length, others: others.map((environment) => environment.name)}
       }
     ];
   },
   outage(scenario, catalog) {
-    const back = evaluateAsNumbers(() => {
-      const whole = createSizingContext(scenario, catalog);
-      return recoveryOfOne(subfleetsOf(whole)[0]?.context ?? whole);
+    const recovery = evaluateAsNumbers(() => {
+      const fleetContext = createSizingContext(scenario, catalog);
+      return recoveryOfOne(subfleetsOf(fleetContext)[0]?.context ?? fleetContext);
     });
-    const words = {
-      likely: formatDuration(back.likely),
-      high: formatDuration(back.high),
+    const recoveryParams = {
+      likely: formatDuration(recovery.likely),
+      high: formatDuration(recovery.high),
       counted: countedWords(scenario, catalog)
     };
-    return [...new Set([...USUAL_OUTAGES, scenario.outageMinutes])].map((outageMinutes) => {
+    return [...new Set([...DEFAULT_OUTAGE_MINUTES, scenario.outageMinutes])].map((outageMinutes) => {
       const minutes = outageMinutes === "none" ? Infinity : outageMinutes;
       return {
         id: minutes === Infinity ? "any" : minutes ? "some" : "never",
         isGiven: scenario.outageMinutes === outageMinutes,
         changes: {outageMinutes},
-        reason: back.likely > minutes ? "two" : "one",
-        words: {...words, time: Number.isFinite(minutes) && formatDuration(minutes)}
+        reason: recovery.likely > minutes ? "two" : "one",
+        params: {...recoveryParams, time: Number.isFinite(minutes) && formatDuration(minutes)}
       };
     });
   },
   forbidden({residency, regions, customers}) {
-    const count = customers === "none" ? USUAL_CUSTOMERS : customers;
+    const count = customers === "none" ? DEFAULT_CUSTOMERS : customers;
     return [
       {id: "nothing", isGiven: !residency.length && customers === "none", changes: {residency: [], customers: "none"}},
       {
         id: "law",
         isGiven: residency.length > 0,
         changes: {residency: regions.map(({name}) => name)},
-        words: {residency}
+        params: {residency}
       },
-      {id: "customers", isGiven: customers !== "none", changes: {customers: count}, words: {count}}
+      {id: "customers", isGiven: customers !== "none", changes: {customers: count}, params: {count}}
     ];
   },
   upgrades(scenario) {
-    const isStaged = areSeparate(scenario) || scenario.customers !== "none"; // then one goes ahead anyway
+    // Separate environments or customers already let one management cluster upgrade first.
+    const isStaged = areSeparate(scenario) || scenario.customers !== "none";
     const given = hasCanary(scenario) ? "canary" : isStaged || scenario.upgradeFirst === "part" ? "part" : "all";
     return (["all", "part", "canary"] as const).slice(isStaged ? 1 : 0).map((id) => ({
       id,
@@ -111,70 +118,126 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
   }
 };
 
-/** What leaves layout and number to the answers. */
-const byAnswers = {layout: "auto", managementClusters: "auto"} as const;
+/** The settings that let the answers determine the layout and the number of management clusters. */
+const automaticLayout = {layout: "auto", managementClusters: "auto"} as const;
 
-export type Advice = ReturnType<typeof adviceFor>;
+/** The effect on the plan of giving a different answer to a layout question. */
+export interface AlternativeAnswerEffect {
+  /** The scenario changes that select the answer. */
+  readonly changes: ScenarioInput;
+  /** A sentence that describes the resulting management clusters and the change in cost. */
+  readonly outcome: string;
+  /** The change in cost as display text. */
+  readonly price: string;
+  /** The change in amortized cost in USD per month, or `undefined` without prices. */
+  readonly month: number | undefined;
+}
 
-/** The layout that follows from five answers: with a reason for each, and with what each other answer would lead to and cost. */
-export function adviceFor(input: ScenarioInput, catalog: Catalog) {
-  const planWith = (changes: ScenarioInput) => plan({...input, ...byAnswers, ...changes}, catalog);
-  const advised = planWith({});
+/** One layout question with its possible answers. */
+export interface LayoutQuestion {
+  readonly id: string;
+  readonly question: string;
+  /** The explanation of how the current answer affects the layout. */
+  readonly reason: string;
+  readonly answers: readonly {
+    readonly id: string;
+    readonly answer: string;
+    /** The effect of switching to this answer, or `null` if it is the current answer. */
+    readonly instead: AlternativeAnswerEffect | null;
+  }[];
+}
+
+/** One row of the table that compares pull-based GitOps at edge sites with central management. */
+export interface EdgeSiteComparisonRow {
+  readonly name: string;
+  /** The text for sites that pull their configuration, without a management cluster. */
+  readonly pull: string;
+  /** The text for sites that a management cluster connects to. */
+  readonly reach: string;
+}
+
+/** A recommended layout, with the questions and the rule that lead to it. */
+export interface Advice {
+  /** The recommended layout, or "none" if the sites should pull their configuration instead. */
+  readonly layout: string;
+  readonly management: Plan["management"];
+  readonly sentence: string;
+  /** The scenario changes that adopt the advice, or `null` if the user has not fixed the layout or cluster count. */
+  readonly changes: typeof automaticLayout | null;
+  readonly questions: readonly LayoutQuestion[];
+  /** A description of the rule that determines the number of management clusters. */
+  readonly rule: string;
+  /** A note on what an optional fleet controller would cost, or "" if it does not apply. */
+  readonly fleetController: string;
+  /** The comparison for edge sites. It is empty unless the sites have unreliable connections. */
+  readonly sites: readonly EdgeSiteComparisonRow[];
+}
+
+/** Recommends a layout from the scenario's five answers, and prices every alternative answer. */
+export function adviceFor(input: ScenarioInput, catalog: Catalog): Advice {
+  const planWithChanges = (changes: ScenarioInput) => plan({...input, ...automaticLayout, ...changes}, catalog);
+  const advised = planWithChanges({});
   const {scenario} = advised;
-  const instead = (changes: ScenarioInput) => {
-    const other = planWith(changes);
+
+  const describeAlternative = (changes: ScenarioInput) => {
+    const other = planWithChanges(changes);
     const {price, month} = diffPlans(advised, other, catalog);
     const managers = managersWords(other, catalog);
     const isSame = !month && managers === managersWords(advised, catalog);
     const outcome = upperFirst(
       formatMessage(catalog, `layout-advice/${isSame ? "same" : "instead"}`, {managers, price})
     );
-    return {changes: {...byAnswers, ...changes}, outcome, price, month};
+    return {changes: {...automaticLayout, ...changes}, outcome, price, month};
   };
-  const asked = Object.entries(questions).map(([id, choicesOf]) => {
-    const choices = choicesOf(scenario, catalog);
-    const reasons = choices.flatMap((one) =>
-      one.isGiven ? formatMessage(catalog, `layout-reason/${id}/${one.reason ?? one.id}`, one.words) : []
+
+  const layoutQuestions = Object.entries(questions).map(([id, listChoices]) => {
+    const choices = listChoices(scenario, catalog);
+    const reasons = choices.flatMap((choice) =>
+      choice.isGiven ? formatMessage(catalog, `layout-reason/${id}/${choice.reason ?? choice.id}`, choice.params) : []
     );
-    const answers = choices.map(({isGiven, changes, words, ...choice}) => ({
+    const answers = choices.map(({isGiven, changes, params, ...choice}) => ({
       id: choice.id,
-      answer: formatMessage(catalog, `layout-answer/${id}/${choice.id}`, words),
-      /** Null for the answer that is given. */
-      instead: isGiven ? null : instead(changes)
+      answer: formatMessage(catalog, `layout-answer/${id}/${choice.id}`, params),
+      instead: isGiven ? null : describeAlternative(changes)
     }));
     return {id, question: formatMessage(catalog, `layout-question/${id}`), reason: reasons.join(" "), answers};
   });
+
   const isPulling = shouldPull({scenario, catalog});
-  const words = {
+  const adviceParams = {
     managers: managersWords(advised, catalog),
     name: layoutWords(advised, catalog).name,
     paid: paidWords(advised, catalog)
   };
-  const canBeAbove = advised.management.clusters > 1 && layerOf(advised) === "none";
+  const canAddFleetController = advised.management.clusters > 1 && layerOf(advised) === "none";
   const isSet = (input.layout ?? "auto") !== "auto" || (input.managementClusters ?? "auto") !== "auto";
+
   return {
     layout: isPulling ? "none" : advised.management.layout,
     management: advised.management,
-    sentence: formatMessage(catalog, `layout-advice/${isPulling ? "pull" : "managed"}`, words),
-    /** What takes the advice, where somebody has set the layout or the number. */
-    changes: isSet ? byAnswers : null,
-    questions: asked,
-    rule: ruleWords(advised, catalog),
-    fleetController: canBeAbove
-      ? formatMessage(catalog, "layout-advice/no-controller", {price: instead({fleetController: true}).price})
+    sentence: formatMessage(catalog, `layout-advice/${isPulling ? "pull" : "managed"}`, adviceParams),
+    changes: isSet ? automaticLayout : null,
+    questions: layoutQuestions,
+    rule: describeCountRule(advised, catalog),
+    fleetController: canAddFleetController
+      ? formatMessage(catalog, "layout-advice/no-controller", {
+          price: describeAlternative({fleetController: true}).price
+        })
       : "",
-    sites: scenario.connection === "unsteady" ? sitesSideBySide(advised, catalog) : []
+    sites: scenario.connection === "unsteady" ? compareEdgeSiteOptions(advised, catalog) : []
   };
 }
 
 /** Whether another answer to a question would change the plan's management clusters or its cost. */
-export function affectsPlan({answers}: Advice["questions"][number], catalog: Catalog): boolean {
+export function affectsPlan({answers}: LayoutQuestion, catalog: Catalog): boolean {
   const unchanged = formatMessage(catalog, "layout-advice/same");
-  return answers.some(({instead}) => instead && instead.outcome !== unchanged);
+  return answers.some(
+    ({instead: describeAlternative}) => describeAlternative && describeAlternative.outcome !== unchanged
+  );
 }
 
-/** The one rule for the number of management clusters, and what it comes to. */
-function ruleWords({scenario, management, room}: Plan, catalog: Catalog): string {
+/** Describes the rule that determines the number of management clusters, and its result for this plan. */
+function describeCountRule({scenario, management, room}: Plan, catalog: Catalog): string {
   const {clusters, raised, environments = []} = management;
   return formatMessage(catalog, `layout-rule/${traitsOf(scenario).byTier ? "guide" : "demand"}`, {
     percent: 100 - scenario.headroomPercent,
@@ -186,11 +249,11 @@ function ruleWords({scenario, management, room}: Plan, catalog: Catalog): string
   });
 }
 
-/** No management cluster beside those that reach the sites, row by row. */
-function sitesSideBySide(advised: Plan, catalog: Catalog) {
+/** Builds the table that compares pull-based GitOps at edge sites with central management. */
+function compareEdgeSiteOptions(advised: Plan, catalog: Catalog): EdgeSiteComparisonRow[] {
   const {cores, memoryGiB} = rowById(catalog.components, "flux", "platform/components.csv");
   const likely = (id: string) => evaluateAsNumbers(() => layoutConstant(id, catalog)).likely;
-  const words = {
+  const params = {
     cores,
     memoryGiB,
     managers: upperFirst(managersWords(advised, catalog)),
@@ -200,7 +263,7 @@ function sitesSideBySide(advised: Plan, catalog: Catalog) {
     mbit: likely("workload-mbit-validated")
   };
   return ["takes", "network", "line", "centre", "machines"].map((row) => {
-    const cell = (column: string) => formatMessage(catalog, `sites/${row}/${column}`, words);
+    const cell = (column: string) => formatMessage(catalog, `sites/${row}/${column}`, params);
     return {name: cell("name"), pull: cell("pull"), reach: cell("reach")};
   });
 }

@@ -1,3 +1,5 @@
+// Estimates round-trip times (RTT) between regions, and checks the cross-region links that a layout depends on.
+
 import {greatest, groups} from "d3-array";
 import {type PriceBook, priceFile} from "../catalog/price-books.js";
 import type {PriceRegionRow} from "../catalog/price-schemas.js";
@@ -24,67 +26,78 @@ export interface RttValues {
 type Place = Pick<PriceRegionRow, "id" | "latitude" | "longitude" | "source" | "section" | "kind">;
 
 /**
- * The RTT between two regions: what the scenario says in either order, else by the great circle between the places of
- * their price regions, else a constant for regions of unknown place. Two regions with the prices of one are of unknown
- * place: the price region says nothing about the way between them.
+ * Returns the RTT between two regions in ms. It uses the scenario's value if there is one, then an estimate from the
+ * distance between their price regions, and otherwise a default. Regions that share a price region get the default,
+ * because their distance is unknown.
  */
 export function rttBetween(a: string, b: string, scenario: Scenario, catalog: Catalog): RttValues {
-  const set = scenario.regionRtt[`${a}/${b}`] ?? scenario.regionRtt[`${b}/${a}`];
-  if (set !== undefined) {
-    const ms = fromScenario("regionRtt", `RTT between ${a} and ${b} (entered)`, "ms", set);
+  const enteredMs = scenario.regionRtt[`${a}/${b}`] ?? scenario.regionRtt[`${b}/${a}`];
+  if (enteredMs !== undefined) {
+    const ms = fromScenario("regionRtt", `RTT between ${a} and ${b} (entered)`, "ms", enteredMs);
     return {a, b, ms: certain(ms), origin: "set"};
   }
+
   const {prices} = catalog;
-  const [from, to] = [placeOf(a, scenario, prices), placeOf(b, scenario, prices)];
+  const from = locateRegion(a, scenario, prices);
+  const to = locateRegion(b, scenario, prices);
   if (!prices || !from || !to || from === to) {
     return {a, b, ms: layoutConstant("rtt-unknown", catalog), origin: "unknown"};
   }
-  return {a, b, ms: estimateRtt(distance([from, to], prices), catalog), origin: "estimated"};
+  return {a, b, ms: estimateRtt(measureDistance([from, to], prices), catalog), origin: "estimated"};
 }
 
-function distance(places: readonly [Place, Place], book: PriceBook): Value {
+function measureDistance(places: readonly [Place, Place], book: PriceBook): Value {
   const file = priceFile(book.id, "regions");
   const cells = places.flatMap((place) => [fromTable(file, place, "latitude"), fromTable(file, place, "longitude")]);
   return figure("Great-circle distance", "km", greatCircle, ...cells);
 }
 
+/** Returns the RTT for every pair of the scenario's regions. */
 export function rttMatrix(scenario: Scenario, catalog: Catalog): RttValues[] {
   const names = scenario.regions.map(({name}) => name);
   return names.flatMap((a, index) => names.slice(index + 1).map((b) => rttBetween(a, b, scenario, catalog)));
 }
 
-/** The place that a region names itself or is named after; the usual price region says nothing about where it is. */
-function placeOf(name: string, {regions}: Scenario, prices: PriceBook | undefined): Place | undefined {
+/** Finds a region's location. Returns `undefined` if it uses the default price region, which implies no location. */
+function locateRegion(name: string, {regions}: Scenario, prices: PriceBook | undefined): Place | undefined {
   const region = regions.find((region) => region.name === name);
   const found = region && prices && pricePlace(region, prices);
   if (!found || found.origin === "default") return undefined;
   return prices.regions.find(({region}) => region === found.priceRegion);
 }
 
-/** The RTT over a distance in km: light in fibre there and back, on a path longer than the great circle. */
+/** Estimates the RTT in ms over a distance in km, from the speed of light in fiber and a factor for indirect routes. */
 export function estimateRtt(distance: Value, catalog: Catalog): Estimate<Value> {
   const constant = (id: string) => layoutConstant(id, catalog);
-  const [factor, speed, fixed] = [constant("rtt-path-factor"), constant("rtt-km-per-ms"), constant("rtt-fixed")];
+  const factor = constant("rtt-path-factor");
+  const speed = constant("rtt-km-per-ms");
+  const fixed = constant("rtt-fixed");
   return figure("RTT estimated from distance", "ms")`
     2 × {distance}${distance} × {path factor}${factor} / {km/ms}${speed} + {fixed delay}${fixed}`;
 }
 
-/**
- * The ways over which a layout manages: from the fleet layer to management clusters, or from these to workload clusters. A way
- * is `tooLong` where nobody advises it; nobody names a figure for those from the fleet layer.
- */
-export function fleetRttOf(plan: PlanValues, rtts: readonly RttValues[], catalog: Catalog) {
-  const advised = numberOf(layoutConstant("workload-rtt-advised", catalog).likely);
-  const ways = (pairs: readonly [string, string][], most: number) =>
-    pairs.flatMap(([from, to]) => {
-      const rtt = rtts.find(({a, b}) => (a === from && b === to) || (a === to && b === from));
-      return rtt ? [{from, to, rtt, tooLong: rtt.origin !== "unknown" && numberOf(rtt.ms.likely) > most}] : [];
-    });
-  return [...ways(fleetTargets(plan), Infinity), ...ways(managedElsewhere(plan), advised)];
+/** A cross-region connection over which one region manages clusters in another. */
+export interface ManagementLink {
+  readonly from: string;
+  readonly to: string;
+  readonly rtt: RttValues;
+  /** Whether the RTT exceeds the recommended maximum. No maximum is published for links from the global tier. */
+  readonly tooLong: boolean;
 }
 
-/** The fleet layer stands in the first region. */
-function fleetTargets({management, scenario, bill}: PlanValues): [string, string][] {
+/** Lists the cross-region links from the global tier to management clusters, and from those to workload clusters. */
+export function fleetRttOf(plan: PlanValues, rtts: readonly RttValues[], catalog: Catalog): ManagementLink[] {
+  const advised = numberOf(layoutConstant("workload-rtt-advised", catalog).likely);
+  const toLinks = (pairs: readonly [string, string][], maxMs: number) =>
+    pairs.flatMap(([from, to]) => {
+      const rtt = rtts.find(({a, b}) => (a === from && b === to) || (a === to && b === from));
+      return rtt ? [{from, to, rtt, tooLong: rtt.origin !== "unknown" && numberOf(rtt.ms.likely) > maxMs}] : [];
+    });
+  return [...toLinks(listGlobalTierPairs(plan), Infinity), ...toLinks(listRemoteManagementPairs(plan), advised)];
+}
+
+/** Lists the region pairs from the global tier, which runs in the first region, to remote management clusters. */
+function listGlobalTierPairs({management, scenario, bill}: PlanValues): [string, string][] {
   if (layerOf({bill}) === "none") return [];
   const home = scenario.regions[0]?.name ?? "";
   return management.regions
@@ -92,15 +105,15 @@ function fleetTargets({management, scenario, bill}: PlanValues): [string, string
     .map(({name}) => [home, name]);
 }
 
-function managedElsewhere({management}: PlanValues): [string, string][] {
-  const afar = managedRegions(management).filter(({name, managedFrom}) => name !== managedFrom);
-  const byManager = groups(afar, ({managedFrom}) => managedFrom);
-  return byManager.flatMap(([from, all]) =>
-    Array.from(new Set(all.map(({name}) => name)), (to): [string, string] => [from, to])
+function listRemoteManagementPairs({management}: PlanValues): [string, string][] {
+  const remote = managedRegions(management).filter(({name, managedFrom}) => name !== managedFrom);
+  const byManager = groups(remote, ({managedFrom}) => managedFrom);
+  return byManager.flatMap(([from, managed]) =>
+    Array.from(new Set(managed.map(({name}) => name)), (to): [string, string] => [from, to])
   );
 }
 
-/** Why etcd stays in one region, however near the others are: nobody who makes or supports it recommends more. */
+/** Explains why etcd should not span regions, which no vendor recommends. Returns "" for a single-region fleet. */
 export function stretchedSentence(rtts: readonly RttValues[], {regions}: Scenario, catalog: Catalog): string {
   const longest = greatest(rtts, (a, b) => numberOf(a.ms.likely) - numberOf(b.ms.likely));
   if (!longest) return "";

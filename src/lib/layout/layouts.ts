@@ -1,6 +1,8 @@
+// Plans the same fleet in every layout, so that the layouts can be compared by cost, blast radius and latency.
+
 import type {Catalog} from "../catalog/tables.js";
 import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
-import {lossesOf} from "../failure/losses.js";
+import {type LossValues, lossesOf} from "../failure/losses.js";
 import {worstLoss} from "../failure/messages.js";
 import {type Plan, type PlanValues, plan} from "../plan/plan.js";
 import type {Region} from "../scenario/field-kinds.js";
@@ -8,16 +10,18 @@ import {fields, layouts, type ScenarioInput} from "../scenario/fields.js";
 import {limitUsed} from "../sizing/base/limits.js";
 import {inOneRegion, type Layout} from "../sizing/placement/placement.js";
 import {sentences} from "../text/format.js";
-import {fleetRttOf, rttMatrix, stretchedSentence} from "./latency.js";
+import {fleetRttOf, type ManagementLink, type RttValues, rttMatrix, stretchedSentence} from "./latency.js";
 
-/** A way to manage the fleet, with its bill, and what is lost when a part of it fails. */
+/** One layout in the comparison, with its plan, blast radius and latency. */
 export interface LayoutOption extends LayoutInput, Evaluated<LayoutFigures> {
   readonly id: Layout;
   readonly isCurrent: boolean;
 }
 
+/** The layouts that the comparison shows: all except "auto". */
 export const comparedLayouts = layouts.filter((layout): layout is Layout => layout !== "auto");
 
+/** Plans a fleet in every layout, and computes the blast radius and latency of each. */
 export function layoutsOf(input: ScenarioInput, catalog: Catalog): LayoutOption[] {
   const current = plan(input, catalog);
   return comparedLayouts.map((id) => {
@@ -27,53 +31,71 @@ export function layoutsOf(input: ScenarioInput, catalog: Catalog): LayoutOption[
   });
 }
 
-/** Two, the fewest that make a difference. */
-const FEWEST = 2;
+/** The fewest management clusters with which the centralized layout differs from the single layout. */
+const MIN_CENTRALIZED_CLUSTERS = 2;
 
 interface LayoutInput {
   readonly input: ScenarioInput;
   readonly plan: Plan;
-  /** Whether the regions are assumed, since the fleet has one. */
+  /** Whether a second region was assumed, because the layout needs several and the fleet has only one. */
   readonly hypothetical: boolean;
 }
 
 /**
- * The scenario in a layout. The layout that it has by now stays as it is set. Of the others, single and sharded have one
- * management cluster, whatever is set; the rest keep a number that is set, but for one in each environment, which makes them single.
- * Regional and hierarchical spread a fleet of one region over two equal ones; several in one region are at least two. The one
- * that the fleet would have by itself is left to follow it, as a growing fleet takes more management clusters in time.
+ * Adapts a scenario to a layout and plans it.
+ *
+ * - The current layout keeps all of its settings.
+ * - The layout that "auto" would choose stays automatic, so that it can add management clusters as the fleet grows.
+ * - Single and sharded ignore a fixed management cluster count. The others keep it if it exceeds one per environment.
+ * - Regional and hierarchical split a single-region fleet across two equal regions.
+ * - Centralized gets at least two management clusters.
  */
 export function layoutInput(layout: Layout, current: Plan, input: ScenarioInput, catalog: Catalog): LayoutInput {
   if (layout === current.management.layout) return {input: {...input, layout}, plan: current, hypothetical: false};
-  const free = {...input, layout: "auto", managementClusters: "auto"} as const;
-  const followed = (input.layout ?? "auto") !== "auto" && plan(free, catalog);
-  if (followed && followed.management.layout === layout) return {input: free, plan: followed, hypothetical: false};
+
+  const automaticInput = {...input, layout: "auto", managementClusters: "auto"} as const;
+  const automaticPlan = (input.layout ?? "auto") !== "auto" && plan(automaticInput, catalog);
+  if (automaticPlan && automaticPlan.management.layout === layout)
+    return {input: automaticInput, plan: automaticPlan, hypothetical: false};
+
   const regions = input.regions ?? fields.regions.default;
   const hypothetical = !inOneRegion(layout) && regions.length === 1;
-  const {managementClusters: set = "auto"} = input;
-  const least = current.management.environments?.length ?? 1;
+  const {managementClusters: fixedCount = "auto"} = input;
+  const environmentCount = current.management.environments?.length ?? 1;
   const managementClusters =
-    layout === "single" || layout === "sharded" || (set !== "auto" && set <= least) ? "auto" : set;
-  const changed = {...input, layout, managementClusters, ...(hypothetical && {regions: regions.flatMap(withSecond)})};
+    layout === "single" || layout === "sharded" || (fixedCount !== "auto" && fixedCount <= environmentCount)
+      ? "auto"
+      : fixedCount;
+  const changed = {...input, layout, managementClusters, ...(hypothetical && {regions: regions.flatMap(splitRegion)})};
   const planned = plan(changed, catalog);
-  const alone =
-    layout === "multi" && planned.management.clusters === least && planned.scenario.clusters >= FEWEST * least;
-  if (!alone) return {input: changed, plan: planned, hypothetical};
-  const several = {...changed, managementClusters: least + FEWEST - 1};
-  return {input: several, plan: plan(several, catalog), hypothetical};
+
+  const isSameAsSingle =
+    layout === "multi" &&
+    planned.management.clusters === environmentCount &&
+    planned.scenario.clusters >= MIN_CENTRALIZED_CLUSTERS * environmentCount;
+  if (!isSameAsSingle) return {input: changed, plan: planned, hypothetical};
+  const scaledOut = {...changed, managementClusters: environmentCount + MIN_CENTRALIZED_CLUSTERS - 1};
+  return {input: scaledOut, plan: plan(scaledOut, catalog), hypothetical};
 }
 
-/** A region, and an equal one with its prices, named as the form would name it. */
-const withSecond = (first: Region): Region[] =>
+/** Splits a region into two equal halves with the same prices. The second gets the name that the form would give it. */
+const splitRegion = (first: Region): Region[] =>
   [first.name, first.name === "region-2" ? "region-3" : "region-2"].map((name) => ({...first, name, share: 0.5}));
 
-type LayoutFigures = ReturnType<typeof layoutFigures>;
+/** The figures that the layout comparison shows in addition to each layout's plan. */
+export interface LayoutFigures {
+  /** The blast radius of each failure. The slower failover analysis is in `failureOf`. */
+  readonly losses: LossValues[];
+  /** The explanation of why etcd should not span regions, or "" for a single region. */
+  readonly stretched: string;
+  readonly fleetRtt: ManagementLink[];
+  readonly rtt: RttValues[];
+}
 
-/** What a layout is judged by beside its plan, over numbers or over explanations. */
-export function layoutFigures(plan: PlanValues, catalog: Catalog) {
+/** Computes the blast radius and cross-region latency of a plan's layout. */
+export function layoutFigures(plan: PlanValues, catalog: Catalog): LayoutFigures {
   const rtt = rttMatrix(plan.scenario, catalog);
   return {
-    /** What each failure takes; what follows from it takes longer: `failureOf`. */
     losses: lossesOf(plan, catalog),
     stretched: stretchedSentence(rtt, plan.scenario, catalog),
     fleetRtt: fleetRttOf(plan, rtt, catalog),
@@ -81,28 +103,34 @@ export function layoutFigures(plan: PlanValues, catalog: Catalog) {
   };
 }
 
-/** Warnings that speak against a layout: its edition of the platform does not manage such a fleet, or API servers are far from their nodes. */
-const againstLayout = ["edition-limit", "edition-fleet-management", "hosted-from-afar"];
+/**
+ * The warnings that rule out a layout: the platform edition does not support it, or hosted control planes are remote.
+ */
+const disqualifyingWarnings = ["edition-limit", "edition-fleet-management", "hosted-from-afar"];
 
-/** Why a plan cannot be built or is advised against, in a sentence; "" where it works. A cap of one's own is no reason. */
+/**
+ * Returns one sentence on why a plan is infeasible or not recommended, or "" if it works. User-set limits are ignored.
+ */
 export function rejectionReason(plan: Plan): string {
   const over = plan.limits.find((limit) => limit.status === "over" && limit.class !== "policy");
   const obstacle = plan.notices.find(({obstacle}) => obstacle)?.obstacle;
-  const edition = plan.notices.find(({code, level}) => level === "warning" && againstLayout.includes(code));
+  const edition = plan.notices.find(({code, level}) => level === "warning" && disqualifyingWarnings.includes(code));
   const [why = ""] = sentences(obstacle ?? (over ? `${limitUsed(over)}.` : (edition?.message ?? "")));
-  return why; // what would mend it is another layout, and stands beside it
+  return why; // The remedy is omitted, because the other layouts are shown alongside.
 }
 
-type Judged = Pick<LayoutOption, "plan" | "losses">;
+type ScoredLayout = Pick<LayoutOption, "plan" | "losses">;
 
-/** Whether an option costs as much as another one or more, and loses as much or more with a management cluster and with a region. */
-export function isDominatedBy(option: Judged, other: Judged): boolean {
+/**
+ * Returns whether a layout is no better than another in cost, management cluster blast radius and region blast radius.
+ */
+export function isDominatedBy(option: ScoredLayout, other: ScoredLayout): boolean {
   const priced = option.plan.cost !== undefined && other.plan.cost !== undefined;
-  const least = judge(other, priced);
-  return judge(option, priced).every((value, index) => value >= (least[index] ?? 0));
+  const otherScores = scoreLayout(other, priced);
+  return scoreLayout(option, priced).every((value, index) => value >= (otherScores[index] ?? 0));
 }
 
-function judge({plan, losses}: Judged, priced: boolean): number[] {
+function scoreLayout({plan, losses}: ScoredLayout, priced: boolean): number[] {
   return [
     priced && plan.cost ? plan.cost.month.plan : plan.totals.vcpu.plan,
     worstLoss(losses, "management-cluster").clusterShare,
