@@ -1,8 +1,10 @@
+// Reprices the same fleet under alternatives: other price books, other commitments and managed metrics.
+
 import {sum} from "d3-array";
 import {type PriceBook, type PriceBookId, priceBookNames, priceBooks} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {commitments} from "../catalog/vocabulary.js";
-import {paymentsOf} from "../cost/cost.js";
+import {type Commitment, commitments} from "../catalog/vocabulary.js";
+import {type Cost, type Payments, paymentsOf} from "../cost/cost.js";
 import {coresOf, overcommitOf} from "../cost/host-packing.js";
 import {costInput, nearestPlace, type Pricing} from "../cost/pricing.js";
 import type {Bought} from "../cost/purchase-summary.js";
@@ -12,25 +14,39 @@ import {type Plan, plan} from "../plan/plan.js";
 import type {Region} from "../scenario/field-kinds.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 
-/** The same fleet in each book that is at hand, whatever book the scenario names. */
-export function booksCompared(input: ScenarioInput, catalogs: Readonly<Partial<Record<PriceBookId, Catalog>>>) {
+/** The cost of a fleet under one price book. */
+export interface PriceBookComparison extends Pick<Cost, "month" | "upfront"> {
+  readonly book: PriceBookId;
+  /** The number of hardware threads that the plan pays for. */
+  readonly threads: number;
+  /** The amortized USD per month for each thread, excluding licenses and other costs that the user entered. */
+  readonly perThread: number;
+  readonly payments: Payments;
+  /** The number of items that have no price, and so are missing from the totals. */
+  readonly unpriced: number;
+}
+
+/** Prices the same fleet with every loaded price book, regardless of the book that the scenario selects. */
+export function booksCompared(
+  input: ScenarioInput,
+  catalogs: Readonly<Partial<Record<PriceBookId, Catalog>>>
+): PriceBookComparison[] {
   const books = priceBooks.flatMap((id) => catalogs[id]?.prices ?? []);
   return books.flatMap((book) => {
     const catalog = catalogs[book.id];
-    const there = moveToPriceBook(input, book, books);
-    const {cost, bought, scenario} = (catalog && plan(there, catalog)) ?? {};
+    const repricedInput = moveToPriceBook(input, book, books);
+    const {cost, bought, scenario} = (catalog && plan(repricedInput, catalog)) ?? {};
     if (!catalog || !cost || !bought || !scenario) return [];
-    const threads = hardwareThreads(bought, {book, scenario, catalog});
-    const ownFigures = cost.byRole.find(({id}) => id === "own")?.month.plan ?? 0;
+
+    const threads = countHardwareThreads(bought, {book, scenario, catalog});
+    const userEnteredUsd = cost.byRole.find(({id}) => id === "own")?.month.plan ?? 0;
     return {
       book: book.id,
       month: cost.month,
       upfront: cost.upfront,
-      /** Hardware threads that are paid for, and USD a month for each, without what the user gives for licences and the like. */
       threads,
-      perThread: threads ? (cost.month.plan - ownFigures) / threads : 0,
+      perThread: threads ? (cost.month.plan - userEnteredUsd) / threads : 0,
       payments: paymentsOf(cost, scenario, book),
-      /** Parts of the bill without a price, which are in no total. */
       unpriced: cost.unpriced.length
     };
   });
@@ -39,16 +55,31 @@ export function booksCompared(input: ScenarioInput, catalogs: Readonly<Partial<R
 /** Returns the same fleet with the prices of another book, in that book's nearest regions. */
 export function moveToPriceBook(input: ScenarioInput, book: PriceBook, books: readonly PriceBook[]): ScenarioInput {
   const {regions} = input;
-  return {...input, ...(regions && {regions: regionsIn(book, regions, books)}), priceBook: book.id, ownBook: book.own};
+  return {
+    ...input,
+    ...(regions && {regions: mapRegionsToBook(book, regions, books)}),
+    priceBook: book.id,
+    ownBook: book.own
+  };
 }
 
-/** The cost with each commitment; none for own hardware, which is bought, not rented. */
-export function commitmentsOf(input: ScenarioInput, catalog: Catalog) {
+/** The cost of a fleet under one cloud commitment. */
+export interface CommitmentComparison extends Pick<Cost, "month" | "year" | "upfront" | "eachMonth"> {
+  readonly commitment: Commitment;
+  /** The amortized saving over on-demand pricing, in USD per month. */
+  readonly saving: number;
+  /** The saving as a fraction of the on-demand cost. */
+  readonly savingShare: number;
+}
+
+/** Prices a fleet with each cloud commitment. Returns an empty list on premises or without prices. */
+export function commitmentsOf(input: ScenarioInput, catalog: Catalog): CommitmentComparison[] {
   if (!catalog.prices || catalog.prices.id === "onprem") return [];
   const costs = commitments.flatMap((commitment) => {
     const {cost} = plan({...input, commitment}, catalog);
     return cost ? [{commitment, cost}] : [];
   });
+
   const onDemand = costs[0]?.cost.month.plan ?? 0;
   return costs.map(({commitment, cost: {month, year, upfront, eachMonth}}) => {
     const saving = Math.round((onDemand - month.plan) * 100) / 100;
@@ -56,42 +87,46 @@ export function commitmentsOf(input: ScenarioInput, catalog: Catalog) {
   });
 }
 
-/** What the metrics of the workload clusters add to a month, kept by oneself and by the cloud; undefined where they are not, or cannot be. */
+/**
+ * Describes the monthly cost of workload cluster metrics, self-hosted and with the cloud's managed service. Returns
+ * `undefined` if the scenario collects no such metrics or the cloud has no managed service.
+ */
 export function metricsCompared({scenario}: Pick<Plan, "scenario">, catalog: Catalog): string | undefined {
-  const isSold = catalog.prices?.services.some(({item}) => item === "metrics/samples");
-  if (!isSold || !(scenario.centraliseMetrics || scenario.managedMetrics)) return undefined;
+  const hasManagedService = catalog.prices?.services.some(({item}) => item === "metrics/samples");
+  if (!hasManagedService || !(scenario.centraliseMetrics || scenario.managedMetrics)) return undefined;
+
   const usd = (centraliseMetrics: boolean, managedMetrics: boolean) =>
     plan({...scenario, centraliseMetrics, managedMetrics}, catalog).cost?.month.plan ?? 0;
-  const none = usd(false, false);
-  const [own, managed] = [usd(true, false), usd(false, true)].map((month) => Math.round(month - none));
-  return formatMessage(catalog, "metrics-offer", {own, managed, book: priceBookNames[scenario.priceBook]});
+  const withoutMetrics = usd(false, false);
+  const selfHosted = Math.round(usd(true, false) - withoutMetrics);
+  const managed = Math.round(usd(false, true) - withoutMetrics);
+  return formatMessage(catalog, "metrics-offer", {own: selfHosted, managed, book: priceBookNames[scenario.priceBook]});
 }
 
 /**
- * Regions of a fleet with price regions that a book has: one of another provider is replaced by the book's nearest to
- * it. One that no book knows stays as it is, and has no price. Own hardware has no regions.
+ * Replaces each price region of another provider with the nearest region in `book`. A price region that no book knows
+ * is left unchanged, and so has no price. The on-premises book has no regions.
  */
-function regionsIn(book: PriceBook, regions: readonly Region[], books: readonly PriceBook[]): readonly Region[] {
+function mapRegionsToBook(book: PriceBook, regions: readonly Region[], books: readonly PriceBook[]): readonly Region[] {
   return regions.map((region) => {
-    const priceRegion = region.priceRegion && priceRegionIn(book, region.priceRegion, books);
+    const priceRegion = region.priceRegion && findPriceRegionInBook(book, region.priceRegion, books);
     return priceRegion ? {...region, priceRegion} : region;
   });
 }
 
-function priceRegionIn(book: PriceBook, named: string, books: readonly PriceBook[]): string | undefined {
-  if (book.regions.some(({region}) => region === named)) return named;
-  const place = books.flatMap(({regions}) => regions).find(({region}) => region === named);
+function findPriceRegionInBook(book: PriceBook, name: string, books: readonly PriceBook[]): string | undefined {
+  if (book.regions.some(({region}) => region === name)) return name;
+  const place = books.flatMap(({regions}) => regions).find(({region}) => region === name);
   return place && nearestPlace(place, book.regions)?.region;
 }
 
-/** Hardware threads that are paid for: those of a cloud's instances and of new hosts, or the plan's part of hosts that are there. */
-function hardwareThreads({orders, lines}: Pick<Bought, "orders" | "lines">, pricing: Evaluated<Pricing>): number {
+/** Counts the hardware threads that a plan pays for: cloud instances, new servers or its share of existing hosts. */
+function countHardwareThreads({orders, lines}: Pick<Bought, "orders" | "lines">, pricing: Evaluated<Pricing>): number {
   const {book, scenario} = pricing;
   if (book.id !== "onprem") return sum(orders, ({count, cores}) => count.plan * cores);
-  const [each, shared] = evaluateAsNumbers(() => [
-    costInput("onprem/threads-per-core", pricing),
-    overcommitOf(pricing)
-  ]);
-  if (scenario.hosts === "new") return sum(orders, ({count, cores}) => count.plan * cores) * each;
-  return sum(lines, (line) => line.count.plan * coresOf(line, line.vcpu.plan, shared)) * each;
+
+  const threadsPerCore = evaluateAsNumbers(() => costInput("onprem/threads-per-core", pricing));
+  const overcommit = evaluateAsNumbers(() => overcommitOf(pricing));
+  if (scenario.hosts === "new") return sum(orders, ({count, cores}) => count.plan * cores) * threadsPerCore;
+  return sum(lines, (line) => line.count.plan * coresOf(line, line.vcpu.plan, overcommit)) * threadsPerCore;
 }

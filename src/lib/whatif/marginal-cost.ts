@@ -1,4 +1,4 @@
-/** Computes what the next workload clusters add to the cost of the management plane. */
+// Computes what the next workload clusters add to the cost of the management plane.
 
 import type {Catalog} from "../catalog/tables.js";
 import {type Plan, plan} from "../plan/plan.js";
@@ -7,7 +7,7 @@ import {scaleScenario} from "../sizing/placement/placement.js";
 
 const NEXT_CLUSTERS = 100;
 
-/** Amounts are the increase in USD for all added clusters together. */
+/** The extra cost of adding workload clusters. Amounts are in USD for all added clusters together. */
 export interface MarginalCost {
   readonly clusters: number;
   readonly upfront: number;
@@ -20,7 +20,10 @@ export interface MarginalCost {
   readonly exceededLimit: string | undefined;
 }
 
-/** Returns the cost of the next 100 clusters of the same size, or `undefined` without prices or at the largest fleet size. */
+/**
+ * Returns the cost of the next 100 clusters of the same size, or `undefined` without prices or at the largest fleet
+ * size.
+ */
 export function computeMarginalCost(input: ScenarioInput, catalog: Catalog): MarginalCost | undefined {
   const current = plan(input, catalog);
   const planAt = (clusters: number): Plan => plan(scaleScenario(current.scenario, clusters), catalog);
