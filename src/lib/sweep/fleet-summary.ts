@@ -1,4 +1,4 @@
-/** Reduces the plan of one fleet size to the figures that the scale map shows. */
+// Reduces the plan of one fleet size to the figures that the scale map shows.
 
 import {buildBom} from "../bom/bom.js";
 import {type BomTotals, sumLines} from "../bom/groups.js";
@@ -8,11 +8,13 @@ import {type Plan, plan} from "../plan/plan.js";
 import {describeProblem} from "../plan/summary.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 
+/** A fleet size, which is one point on the scale map. */
 export interface FleetPoint {
   readonly clusters: number;
   readonly machines: number;
 }
 
+/** The figures that the scale map shows for one fleet size. */
 export interface FleetSummary extends FleetPoint {
   readonly tier: TierId;
   readonly managementClusters: number;
@@ -30,7 +32,11 @@ export function withoutFleetSize({clusters, machines, classes, ...settings}: Sce
   return settings;
 }
 
-/** @param isPriced whether to include the BOM, which doubles the time that a plan takes */
+/**
+ * Reduces a plan to the figures that the scale map shows.
+ *
+ * @param isPriced whether to include the BOM, which doubles the time that a plan takes
+ */
 export function summarizePlan(planned: Plan, catalog: Catalog, isPriced: boolean): FleetSummary {
   const closest = planned.limits.find(({id}) => id === planned.binding);
   return {

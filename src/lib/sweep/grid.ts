@@ -1,3 +1,5 @@
+// Parses the lists and ranges of a parameter sweep, and enumerates the scenarios in their Cartesian product.
+
 import type {Field, NumberField} from "../scenario/field-kinds.js";
 import {type FieldKey, fields, flagOf, type ScenarioInput} from "../scenario/fields.js";
 import {checkField, equalRegions, parseField} from "../scenario/parse.js";
@@ -7,21 +9,24 @@ import {splitList, throwInvalidValue, valueOrThrow} from "../text/parse.js";
 
 export const MOST_SCENARIOS = 1_000_000;
 
-/** Every combination of the points of its axes; the last axis varies fastest. */
+/** The scenarios of a sweep: every combination of its axes' values. The last axis varies fastest. */
 export interface Grid {
   readonly axes: readonly Axis[];
   readonly fixed: ScenarioInput;
 }
 
+/** Creates a sweep grid from its axes and the settings that stay fixed. An axis overrides a fixed setting. */
 export function gridOf(axes: readonly Axis[], fixed: ScenarioInput): Grid {
   const varied = new Set<string>(axes.map(({key}) => key));
   return {axes, fixed: Object.fromEntries(Object.entries(fixed).filter(([key]) => !varied.has(key)))};
 }
 
+/** Counts the scenarios in a sweep grid. */
 export function gridSize({axes}: Pick<Grid, "axes">): number {
   return axes.reduce((size, {points}) => size * points.length, 1);
 }
 
+/** Returns an error message if a sweep grid has too many scenarios, or `undefined` if its size is acceptable. */
 export function gridProblem(grid: Pick<Grid, "axes">): string | undefined {
   const size = gridSize(grid);
   if (size <= MOST_SCENARIOS) return undefined;
@@ -29,45 +34,61 @@ export function gridProblem(grid: Pick<Grid, "axes">): string | undefined {
   return `${axes} must produce at most ${formatNumber(MOST_SCENARIOS)} scenarios, got ${formatNumber(size)}`;
 }
 
-export function scenarioAt({axes, fixed}: Grid, place: number): ScenarioInput {
-  return {...fixed, ...Object.fromEntries(pointsAt(axes, place).map(({key, value}) => [key, value]))};
+/** Returns the scenario at a zero-based index in a sweep grid. */
+export function scenarioAt({axes, fixed}: Grid, index: number): ScenarioInput {
+  return {...fixed, ...Object.fromEntries(pointsAt(axes, index).map(({key, value}) => [key, value]))};
 }
 
-export function pointsAt(axes: readonly Axis[], place: number) {
-  return axes.map(({key, flag, points}, index) => {
-    const stride = gridSize({axes: axes.slice(index + 1)});
-    return {key, flag, ...points[Math.floor(place / stride) % points.length]};
+/** The value that one axis has in one scenario of a sweep. */
+export interface SweepCoordinate extends Pick<Axis, "key" | "flag"> {
+  readonly value?: unknown;
+  /** The value as it appears in the output. */
+  readonly cell?: Cell;
+}
+
+/** Returns the value of each axis for the scenario at a zero-based index in a sweep grid. */
+export function pointsAt(axes: readonly Axis[], index: number): SweepCoordinate[] {
+  return axes.map(({key, flag, points}, axisIndex) => {
+    const stride = gridSize({axes: axes.slice(axisIndex + 1)});
+    return {key, flag, ...points[Math.floor(index / stride) % points.length]};
   });
 }
 
+/** A scenario field that a sweep varies, with its values. */
 export interface Axis {
   readonly key: FieldKey;
   readonly flag: string;
   readonly text: string;
   readonly points: readonly {readonly value: unknown; readonly cell: Cell}[];
-  /** How many points were asked for; more than there are where some were equal. */
+  /** The number of values requested, which exceeds `points.length` if duplicates were removed. */
   readonly asked: number;
 }
 
+/** The name of the sweep flag that varies the number of equal regions. */
 export const REGIONS_COUNT = "regions-count";
 
 const regionsCount: NumberField = {...fields.clusters, unit: "regions", max: fields.regions.most};
 
-/** Whether a text has several values for a field; those of texts, regions, classes, amounts and names always count as one. */
+/** Returns whether a flag's text is a list or range of values. Only number, choice and switch fields can be swept. */
 export function isAxis({type}: Field, text: string): boolean {
   if (type === "number" && text.includes("..")) return true;
   return (type === "number" || type === "choice" || type === "switch") && /[,;]/.test(text);
 }
 
-/** @throws Error whose message stands after the name of the flag */
+/**
+ * Parses a flag's list or range of values into a sweep axis.
+ *
+ * @throws Error whose message is meant to follow the flag name
+ */
 export function readAxis(key: FieldKey, text: string, field: Field = fields[key]): Axis {
-  const range = field.type === "number" && text.includes("..") ? rangeValues(field, text) : undefined;
-  const values = range?.values ?? listValues(field, text);
+  const range = field.type === "number" && text.includes("..") ? parseRange(field, text) : undefined;
+  const values = range?.values ?? parseValueList(field, text);
   for (const value of values) valueOrThrow(checkField(field, value));
   const points = [...new Set(values)].map((value) => ({value, cell: value as Cell}));
   return {key, flag: flagOf(key), text, points, asked: range?.asked ?? values.length};
 }
 
+/** Parses a list or range of region counts into a sweep axis whose values are sets of equal regions. */
 export function readRegionsCount(text: string): Axis {
   const axis = readAxis("regions", text, regionsCount);
   return {
@@ -77,51 +98,61 @@ export function readRegionsCount(text: string): Axis {
   };
 }
 
-function listValues(field: Field, text: string): unknown[] {
-  const parts = splitList(text);
-  if (parts.some((part) => /^0\d/.test(part)))
+function parseValueList(field: Field, text: string): unknown[] {
+  const items = splitList(text);
+  if (items.some((item) => /^0\d/.test(item)))
     throwInvalidValue("must be comma-separated, without commas inside numbers", text);
-  if (field.type === "number" && isUnclear(field, text))
+  if (field.type === "number" && isAmbiguous(field, text))
     throw new Error(
-      `is ambiguous: write ${text.replaceAll(",", "")} for one number, or "${parts.join(", ")}" for a list`
+      `is ambiguous: write ${text.replaceAll(",", "")} for one number, or "${items.join(", ")}" for a list`
     );
-  return parts.map((part) => valueOrThrow(parseField(field, part)));
+  return items.map((item) => valueOrThrow(parseField(field, item)));
 }
 
-/** Whether commas may as well stand between thousands: 1,500 may, and 100,200 only where so much is taken. */
-function isUnclear({min, max}: NumberField, text: string): boolean {
+/** Returns whether commas could be thousands separators, as in 1,500, with a result that is valid for the field. */
+function isAmbiguous({min, max}: NumberField, text: string): boolean {
   return text.includes(",") && !text.includes(";") && "value" in readNumber(text, {whole: true, min, max});
 }
 
-/** Points of fields that take fractions lie on thousandths. */
+/** The number of decimal places in the values of a fractional field. */
 const DECIMALS = 3;
 const RANGE = /^((?:[^,/]|,\d{3})+?)\.\.((?:[^,/]|,\d{3})+)(?:\/(lin|log)?(\d+))?$/;
-/** Exact roots take the longer the more there are: a thousand take a fraction of a second, ten thousand minutes. */
-const MOST_ROOTS = 1_000;
+/** The limit for a logarithmic range. Exact roots take under a second for 1,000 points, but minutes for 10,000. */
+const MAX_LOG_POINTS = 1_000;
 
 /**
- * Reads a range of a number: 1..5 is every whole number, 1..100/lin10 and 1..100/10 are ten points at even distances,
- * 1..100/log10 ten at even ratios. Fields of whole numbers get whole points. `asked` counts them before those that
- * round to the same fall away.
+ * Parses a numeric range. 1..5 is every integer, 1..100/10 and 1..100/lin10 are ten evenly spaced values, and
+ * 1..100/log10 is ten values on a log scale. Integer fields get integer values. `asked` is the number of values before
+ * duplicates from rounding are removed.
  */
-function rangeValues(field: NumberField, text: string) {
+function parseRange(field: NumberField, text: string) {
   const [, low, high, spacing = "lin", points] = RANGE.exec(text) ?? [];
   if (low === undefined || high === undefined)
     throwInvalidValue("must be a list such as 1,2,3 or a range such as 1..100, 1..100/lin10 or 1..100/log10", text);
-  const [from, to, isLog] = [endOf(field, low), endOf(field, high), spacing === "log"];
+
+  const from = parseRangeEnd(field, low);
+  const to = parseRangeEnd(field, high);
+  const isLog = spacing === "log";
   if (points === undefined && !field.whole)
     throwInvalidValue(`must include the number of points, such as ${text}/10`, text);
   if (from > to) throwInvalidValue("must be an ascending range, such as 1..100", text);
   if (isLog && from === 0) throwInvalidValue("must start above 0 for a logarithmic range, such as 1..100/log10", text);
-  const asked = Number(points ?? to - from + 1);
-  const [least, most] = [from === to ? 1 : 2, isLog ? MOST_ROOTS : MOST_SCENARIOS];
-  if (asked < least || asked > most)
-    throwInvalidValue(`must have ${least} to ${most} points in a ${isLog ? "logarithmic" : "linear"} range`, text);
-  const values = asked === 1 ? [from] : spacedPoints(from, to, asked, spacing as Spacing, field.whole ? 0 : DECIMALS);
-  return {values, asked};
+
+  const requested = Number(points ?? to - from + 1);
+  const minPoints = from === to ? 1 : 2;
+  const maxPoints = isLog ? MAX_LOG_POINTS : MOST_SCENARIOS;
+  if (requested < minPoints || requested > maxPoints)
+    throwInvalidValue(
+      `must have ${minPoints} to ${maxPoints} points in a ${isLog ? "logarithmic" : "linear"} range`,
+      text
+    );
+
+  const values =
+    requested === 1 ? [from] : spacedPoints(from, to, requested, spacing as Spacing, field.whole ? 0 : DECIMALS);
+  return {values, asked: requested};
 }
 
-function endOf(field: NumberField, text: string): number {
+function parseRangeEnd(field: NumberField, text: string): number {
   const value = valueOrThrow(parseField(field, text.trim()));
   if (typeof value === "number" && value === Number(value.toFixed(DECIMALS))) return value;
   return throwInvalidValue(`must have at most ${DECIMALS} decimal places at each end of a range`, text);
@@ -130,28 +161,31 @@ function endOf(field: NumberField, text: string): number {
 type Spacing = "lin" | "log";
 
 /**
- * Points from one end to the other, each rounded half up to so many decimals, without those that round to the same. The
- * ends come out as they go in. All of it is whole-number arithmetic, so that every machine gets the same points.
+ * Generates linearly or logarithmically spaced values, including both ends. Values are rounded half up, and duplicates
+ * are removed. It uses integer arithmetic, so that every machine produces the same values.
  *
- * @param from a number of at least 0, above 0 for even ratios, with no more than `decimals` decimals
- * @param to a number of at least `from`, likewise
+ * @param from at least 0, or above 0 for log spacing, with at most `decimals` decimal places
+ * @param to at least `from`, with at most `decimals` decimal places
  * @param count at least 2
  */
 export function spacedPoints(from: number, to: number, count: number, spacing: Spacing, decimals: number): number[] {
   const scale = 10 ** decimals;
-  const [first, end] = [from, to].map((value) => BigInt(Math.round(value * scale))) as [bigint, bigint];
+  const first = BigInt(Math.round(from * scale));
+  const end = BigInt(Math.round(to * scale));
   const last = BigInt(count - 1);
-  const pointAt = spacing === "lin" ? evenDistance : evenRatio;
+  const pointAt = spacing === "lin" ? interpolateLinear : interpolateLog;
   const points = Array.from({length: count}, (_, step) => pointAt(first, end, BigInt(step), last));
   return [...new Set(points)].map((point) => Number(point) / scale);
 }
 
-function evenDistance(from: bigint, to: bigint, step: bigint, last: bigint): bigint {
+function interpolateLinear(from: bigint, to: bigint, step: bigint, last: bigint): bigint {
   return (2n * (from * last + (to - from) * step) + last) / (2n * last);
 }
 
-/** The root of a product of powers. Floating point guesses it; which whole number is nearest, the powers decide. */
-function evenRatio(from: bigint, to: bigint, step: bigint, last: bigint): bigint {
+/**
+ * Interpolates geometrically. Floating point gives a first guess, and exact powers correct it to the nearest integer.
+ */
+function interpolateLog(from: bigint, to: bigint, step: bigint, last: bigint): bigint {
   const power = (from ** (last - step) * to ** step) << last;
   let point = BigInt(Math.round(Number(from) * (Number(to) / Number(from)) ** (Number(step) / Number(last))));
   while ((2n * point + 1n) ** last <= power) point += 1n;

@@ -1,4 +1,4 @@
-/** Sorts plans into the labeled areas of the scale map: by management cluster count, closest limit or cost. */
+// Sorts plans into the labeled areas of the scale map: by management cluster count, closest limit or cost.
 
 import {bisectLeft, extent, least, range} from "d3-array";
 import {type Currency, formatAmount} from "../text/currency.js";
@@ -7,10 +7,11 @@ import type {FleetSummary} from "./fleet-summary.js";
 
 export type ColorMode = "count" | "limit" | "cost";
 
+/** A labeled, colored area of the scale map. */
 export interface MapArea {
   /** The text on the map. Plans with the same label form one area. */
   readonly label: string;
-  /** Replaces the label where it does not fit. */
+  /** A shorter text for areas in which the label does not fit. */
   readonly shortLabel?: string;
   /** The legend entry, which neighboring areas may share. */
   readonly legend: string;
@@ -18,12 +19,14 @@ export interface MapArea {
   readonly level?: number;
 }
 
+/** A function that assigns a plan to an area of the scale map. */
 export type AreaOf = (summary: FleetSummary) => MapArea;
 
 const LEVELS = 6;
 
 /**
- * Groups plans by their number of management clusters. The colors step with the number of regions, as the count usually does.
+ * Groups plans by their number of management clusters. The colors step with the number of regions, as the count usually
+ * does.
  *
  * @param mergesLargest whether all counts that have the darkest color form one area, which takes fewer plans
  */
@@ -42,20 +45,23 @@ export function countAreas(regions: number, mergesLargest: boolean): AreaOf {
   };
 }
 
+/** Creates a classifier that groups plans by the limit with the highest utilization. */
 export function limitAreas(): AreaOf {
   return ({closestLimit}) => ({label: closestLimit, legend: closestLimit});
 }
 
-/** Groups priced plans by amortized monthly cost, in round bands that divide the samples' range evenly on a log scale. */
+/**
+ * Groups priced plans by amortized monthly cost, in round bands that divide the samples' range evenly on a log scale.
+ */
 export function costAreas(samples: readonly FleetSummary[], currency: Currency): AreaOf {
-  const costOf = ({bom}: FleetSummary) => Math.max(1, bom?.amortized ?? 0);
-  const [lowest = 1, highest = 1] = extent(samples, costOf);
+  const getMonthlyCost = ({bom}: FleetSummary) => Math.max(1, bom?.amortized ?? 0);
+  const [lowest = 1, highest = 1] = extent(samples, getMonthlyCost);
   const steps = range(1, LEVELS).map((level) => roundBound(lowest * (highest / lowest) ** (level / LEVELS)));
   const bounds = [...new Set(steps)];
   const amounts = bounds.map((bound) => formatAmount(bound, currency));
 
   return (summary) => {
-    const level = bisectLeft(bounds, costOf(summary));
+    const level = bisectLeft(bounds, getMonthlyCost(summary));
     const from = amounts[level - 1];
     const to = amounts[level];
     const label = from && to ? `${from}–${to}` : to ? `Up to ${to}` : `Over ${from}`;

@@ -1,4 +1,4 @@
-/** Chooses the grid lines of the scale map and its close-up. They are round numbers, because most limits are round numbers too. */
+// Chooses the grid lines of the scale map and its close-up. They are round numbers, because most limits are too.
 
 import {extent, range, tickStep} from "d3-array";
 import {fields} from "../scenario/fields.js";
@@ -32,7 +32,7 @@ const MIN_CLOSE_UP_MARGIN = 3;
 
 /** Returns the logarithmic axes of the whole map. They stay the same unless a fleet lies outside the default range. */
 export function wholeMapAxes(fleets: readonly FleetPoint[]): MapAxes {
-  const stopsOf = (dimension: Dimension): number[] => {
+  const computeStops = (dimension: Dimension): number[] => {
     const {max} = fields[dimension];
     const [smallest = 1, largest = 1] = extent(fleets, (fleet) => fleet[dimension]);
     const {from, to} = defaultRange[dimension];
@@ -44,7 +44,7 @@ export function wholeMapAxes(fleets: readonly FleetPoint[]): MapAxes {
     const last = all.find((stop) => stop >= Math.max(to, largest)) ?? max;
     return all.filter((stop) => stop >= first && stop <= last);
   };
-  return {clusters: stopsOf("clusters"), machines: stopsOf("machines")};
+  return {clusters: computeStops("clusters"), machines: computeStops("machines")};
 }
 
 /** Returns the linear axes of the close-up around a growth path. The baseline is included if it is nearby. */
@@ -53,7 +53,7 @@ export function closeUpAxes(path: readonly FleetPoint[], baseline: FleetPoint): 
   const isNearby = (dimension: Dimension) => Math.abs(Math.log2(baseline[dimension] / today[dimension])) <= 1;
   const fleets = isNearby("clusters") && isNearby("machines") ? [...path, baseline] : path;
 
-  const stopsOf = (dimension: Dimension): number[] => {
+  const computeStops = (dimension: Dimension): number[] => {
     const [smallest = 1, largest = 1] = extent(fleets, (fleet) => fleet[dimension]);
     const margin = Math.max(MIN_CLOSE_UP_MARGIN, CLOSE_UP_MARGIN * largest);
     const from = Math.max(0, smallest - margin);
@@ -61,5 +61,5 @@ export function closeUpAxes(path: readonly FleetPoint[], baseline: FleetPoint): 
     const step = Math.max(1, tickStep(from, to, CLOSE_UP_CELLS));
     return range(Math.floor(from / step), Math.ceil(to / step) + 1).map((index) => index * step);
   };
-  return {clusters: stopsOf("clusters"), machines: stopsOf("machines")};
+  return {clusters: computeStops("clusters"), machines: computeStops("machines")};
 }

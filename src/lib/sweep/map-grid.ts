@@ -1,20 +1,21 @@
-/**
- * Fills the scale map's grid with as few plans as possible. It starts with large blocks, and splits a block only if the plans at
- * its corners differ. A cell along such a change takes the plan at its upper right corner, which is its largest fleet.
- */
+// Fills the scale map's grid with as few plans as possible. It starts with large blocks, and splits a block only if the
+// plans at its corners differ. A cell along such a change uses its upper right corner, which is its largest fleet.
 
 import {bisectLeft, cross, pairs, range} from "d3-array";
 import type {FleetPoint, FleetSummary} from "./fleet-summary.js";
 import type {MapAxes} from "./map-axes.js";
 
-/** Names a cell by the indexes of the grid lines at its upper right corner. */
+/** A cell of the scale map, identified by the indexes of the grid lines at its upper right corner. */
 export interface CellPosition {
   readonly column: number;
   readonly row: number;
 }
 
 export interface MapCell extends CellPosition {
-  /** The plan that gives the cell its color. Inside a uniform block it is a corner's plan, so its figures are not the cell's. */
+  /**
+   * The plan that gives the cell its color. Inside a uniform block it is a corner's plan, so its figures are not the
+   * cell's.
+   */
   readonly sample: FleetSummary;
 }
 
@@ -30,6 +31,7 @@ type Span = readonly [from: number, to: number];
 /** The coarse grid has blocks of this many cells along each axis. */
 const BLOCK_CELLS = 4;
 
+/** Returns a cache key for a fleet size, such as "100/2000". */
 export function fleetKey({clusters, machines}: FleetPoint): string {
   return `${clusters}/${machines}`;
 }
@@ -49,13 +51,15 @@ export function hasCell(axes: MapAxes, {column, row}: CellPosition): boolean {
 
 /** Returns the cell that contains a point, or `undefined` if there is none. */
 export function findCell(axes: MapAxes, {clusters, machines}: FleetPoint): CellPosition | undefined {
-  const indexOf = (stops: readonly number[], value: number) => (value === stops[0] ? 1 : bisectLeft(stops, value));
-  const position = {column: indexOf(axes.clusters, clusters), row: indexOf(axes.machines, machines)};
+  const findStopIndex = (stops: readonly number[], value: number) =>
+    value === stops[0] ? 1 : bisectLeft(stops, value);
+  const position = {column: findStopIndex(axes.clusters, clusters), row: findStopIndex(axes.machines, machines)};
   return hasCell(axes, position) ? position : undefined;
 }
 
 /**
- * Fills the grid as far as the known plans allow. Plan the missing fleets and call it again for the next level of detail.
+ * Fills the grid as far as the known plans allow. Plan the missing fleets and call it again for the next level of
+ * detail.
  *
  * @param lookUp returns the plan of a fleet if it is known
  * @param classify returns the same text for plans that look the same on the map
