@@ -1,72 +1,76 @@
+// Splits a whole number, such as a cluster count, into whole shares that are proportional to weights.
+
 import type {Formula} from "./formula.js";
 import {memoize} from "./memoize.js";
 
-const TIE = 1e-14;
+const TIE_TOLERANCE = 1e-14;
 
 /**
- * Apportions seats by Sainte-Laguë: one each first, the rest to the highest quotient weight / (2 seats + 1), ties to
- * the earlier. It is house-monotone: one seat more never takes a seat from anybody. With fewer seats than weights the
- * largest weights get one.
+ * Splits an integer total in proportion to weights by the Sainte-Laguë method. Each weight first gets one unit. Each
+ * further unit goes to the highest weight / (2 × units + 1), and ties go to the earlier weight. Raising the total never
+ * lowers a share. If there are fewer units than weights, the largest weights get one unit each.
  *
- * @param house whole number of seats, at least 0
- * @param weights numbers above 0
+ * @param total A nonnegative integer.
+ * @param weights Positive numbers.
  */
-export function apportion(house: number, weights: readonly number[]): number[] {
-  if (house <= weights.length) return firstSeats(house, weights);
-  const seats = safeSeats(house, weights);
-  let left = house - seats.reduce((a, b) => a + b, 0);
-  for (; left > 0; left--) {
-    const next = nextSeat(weights, seats);
-    seats[next] = (seats[next] ?? 0) + 1;
+export function apportion(total: number, weights: readonly number[]): number[] {
+  if (total <= weights.length) return allocateToLargestWeights(total, weights);
+
+  const shares = allocateGuaranteedShares(total, weights);
+  let remaining = total - shares.reduce((a, b) => a + b, 0);
+  for (; remaining > 0; remaining--) {
+    const next = findNextRecipient(weights, shares);
+    shares[next] = (shares[next] ?? 0) + 1;
   }
-  return seats;
+  return shares;
 }
 
-function firstSeats(house: number, weights: readonly number[]): number[] {
+function allocateToLargestWeights(total: number, weights: readonly number[]): number[] {
   const byWeight = weights.map((_, index) => index).sort((a, b) => (weights[b] ?? 0) - (weights[a] ?? 0) || a - b);
-  const seated = new Set(byWeight.slice(0, house));
-  return weights.map((_, index) => (seated.has(index) ? 1 : 0));
+  const recipients = new Set(byWeight.slice(0, total));
+  return weights.map((_, index) => (recipients.has(index) ? 1 : 0));
 }
 
-/** Seats that are certain, so that a house of a million takes no million steps: those of a divisor safely too large. */
-function safeSeats(house: number, weights: readonly number[]): number[] {
-  const total = weights.reduce((a, b) => a + b, 0);
-  const quotient = Math.max(0, house - 2 * weights.length) / total;
+/** Returns a lower bound on each share, so that a total of a million does not take a million iterations. */
+function allocateGuaranteedShares(total: number, weights: readonly number[]): number[] {
+  const totalWeight = weights.reduce((a, b) => a + b, 0);
+  const quotient = Math.max(0, total - 2 * weights.length) / totalWeight;
   return weights.map((weight) => Math.max(1, Math.floor(weight * quotient - 0.5)));
 }
 
-function nextSeat(weights: readonly number[], seats: readonly number[]): number {
+function findNextRecipient(weights: readonly number[], shares: readonly number[]): number {
   let best = 0;
   for (let i = 1; i < weights.length; i++) {
-    const challenger = (weights[i] ?? 0) * (2 * (seats[best] ?? 0) + 1);
-    const holder = (weights[best] ?? 0) * (2 * (seats[i] ?? 0) + 1);
-    if (challenger > holder * (1 + TIE)) best = i;
+    const challenger = (weights[i] ?? 0) * (2 * (shares[best] ?? 0) + 1);
+    const incumbent = (weights[best] ?? 0) * (2 * (shares[i] ?? 0) + 1);
+    if (challenger > incumbent * (1 + TIE_TOLERANCE)) best = i;
   }
   return best;
 }
 
-/** The seats of one region; `index` counts from 0. Terms are the house and the weights of all regions. */
+/** Returns a formula for the share at a zero-based index. Its operands are the total, followed by all weights. */
 export function regionSeats(index: number, noun = "region"): Formula {
   return {
     prose: "apportioned",
     names: [],
-    write: (house, ...weights) =>
-      `share of ${noun} ${index + 1} when ${house} is split ${weights.join(" : ")} (each ${noun} gets one first)`,
-    apply: (house, ...weights) => seatsOf(house, ...weights)[index] ?? 0
+    write: (total, ...weights) =>
+      `share of ${noun} ${index + 1} when ${total} is split ${weights.join(" : ")} (each ${noun} gets one first)`,
+    apply: (total, ...weights) => seatsOf(total, ...weights)[index] ?? 0
   };
 }
 
-/** Each region asks for its own of the same. */
+/** Splits a total in proportion to weights. The result is cached because each region's formula needs the same split. */
 export const seatsOf = memoize(
-  (house: number, ...weights: number[]): readonly number[] => apportion(house, weights),
-  (house, ...weights) => [weights.length, ...weights, house]
+  (total: number, ...weights: number[]): readonly number[] => apportion(total, weights),
+  (total, ...weights) => [weights.length, ...weights, total]
 );
 
-/** Whole numbers of parts as even as can be, the larger ones first; `index` counts from 0. */
+/** Returns a formula for the share at a zero-based index when a total is split evenly, with larger shares first. */
 export function evenShare(index: number): Formula {
   return {
     names: ["total", "management clusters"],
-    write: (total, parts) => `ceil(${index ? `(${total} − ${index})` : total} / ${parts}), remainder assigned in order`,
-    apply: (total, parts) => Math.floor(total / parts) + (index < total % parts ? 1 : 0)
+    write: (total, shareCount) =>
+      `ceil(${index ? `(${total} − ${index})` : total} / ${shareCount}), remainder assigned in order`,
+    apply: (total, shareCount) => Math.floor(total / shareCount) + (index < total % shareCount ? 1 : 0)
   };
 }

@@ -1,7 +1,9 @@
+// Defines the general-purpose formulas, such as sums, products and ratios, that the whole model shares.
+
 import {type Formula, formula, inGroups, variadicFormula} from "./formula.js";
 import {figure, fromScenario, type Operand, type Result, withLocation} from "./value.js";
 
-const MOST_WRITTEN = 8;
+const MAX_DISPLAYED_TERMS = 8;
 
 export const largest: Formula = {
   names: [],
@@ -15,15 +17,15 @@ export const smallest: Formula = {
   apply: Math.min
 };
 
-/** Long sums are written with their first terms and their number. */
+/** Adds any number of operands. The text of a long sum shows only the first operands and their total count. */
 export const sum: Formula = {
   names: [],
   write: (...terms) => {
-    const more = terms.length > MOST_WRITTEN ? [`… (${terms.length} terms)`] : [];
-    return [...terms.slice(0, MOST_WRITTEN), ...more].join(" + ") || "0";
+    const ellipsis = terms.length > MAX_DISPLAYED_TERMS ? [`… (${terms.length} terms)`] : [];
+    return [...terms.slice(0, MAX_DISPLAYED_TERMS), ...ellipsis].join(" + ") || "0";
   },
   apply: (...terms) => {
-    let total = 0; // a loop: draws of a plan add up thousands of times
+    let total = 0; // A plain loop is fastest, and simulations call this thousands of times.
     for (const term of terms) total += term;
     return total;
   }
@@ -31,9 +33,10 @@ export const sum: Formula = {
 
 export const product = formula("{count} × {amount per unit}");
 
+/** Multiplies operands in pairs and adds the products: a × b + c × d. */
 export const sumOfProducts = variadicFormula((...terms) => inGroups(2, terms, (a, b) => `${a} × ${b}`).join(" + "));
 
-/** The same in thousandths, as from kB to MB. */
+/** Computes (a × b + c × d + …) / 1000, for example to total sizes in kB as MB. */
 export const thousandthsOfProducts = variadicFormula((...terms) => `(${sumOfProducts.write(...terms)}) / 1000`);
 
 export const productOf = variadicFormula((...terms) => terms.join(" × "));
@@ -42,20 +45,20 @@ export const clampedDifference = formula("max(0, {total} − {part})");
 
 export const difference = formula("{total} − {part}");
 
-/** Any load above nothing takes one, however small. */
+/** Computes ceil(load / capacity) without a rounding tolerance, so any load above zero requires at least one unit. */
 export const ceilingOfRatio: Formula = {
   names: ["load", "capacity"],
   write: (load, capacity) => `ceil(${load} / ${capacity})`,
   apply: (load, capacity) => Math.ceil(load / capacity)
 };
 
-/** A month is a twelfth of a year of 365 days, as cloud providers count it. */
+/** Cloud providers bill a month as one twelfth of a 365-day year. */
 export const HOURS_PER_MONTH = 730;
 export const MONTHS_PER_YEAR = 12;
 
 export const cents = formula("{unit price} × {quantity}, to the cent");
 
-/** A sum of amounts in cents: exact, whatever the order. */
+/** Adds USD amounts as whole cents, so that the total is exact and does not depend on their order. */
 export const sumOfCents: Formula = {
   write: sum.write,
   names: [],
@@ -64,25 +67,25 @@ export const sumOfCents: Formula = {
 
 export const fractionOf = formula("{part} / {total}, or 0 if the total is 0");
 
+/** Returns the sum of the values under a new label. A single value is returned as is, with its own label. */
 export function sumValues<T extends Operand>(label: string, unit: string, values: readonly T[]): Result<T[]>;
 export function sumValues(label: string, unit: string, values: readonly Operand[]): Operand {
   const [only] = values;
   return values.length === 1 && only !== undefined ? only : figure(label, unit, sum, ...values);
 }
 
-type Placed = {readonly id: string} | {readonly name: string};
+type Identifiable = {readonly id: string} | {readonly name: string};
 
-/** The sum of a figure of several things, each told apart by its id or name; 0 where there are none. */
-export function sumOver<Item extends Placed, T extends Operand>(
+/** Sums one value per item, or returns 0 for no items. Explanations identify each term by its item's ID or name. */
+export function sumOver<Item extends Identifiable, T extends Operand>(
   label: string,
   unit: string,
   items: readonly Item[],
-  of: (item: Item) => T
+  getValue: (item: Item) => T
 ): Result<T[]> {
-  const terms = items.map((item) => withLocation("id" in item ? item.id : item.name, of(item) as Operand));
-  return sumValues(label, unit, terms.length ? terms : [fromScenario("layout", `${label}: none`, unit, 0)]) as Result<
-    T[]
-  >;
+  const terms = items.map((item) => withLocation("id" in item ? item.id : item.name, getValue(item) as Operand));
+  const termsOrZero = terms.length ? terms : [fromScenario("layout", `${label}: none`, unit, 0)];
+  return sumValues(label, unit, termsOrZero) as Result<T[]>;
 }
 
 export const percentOf = formula("{share}% × {total}");

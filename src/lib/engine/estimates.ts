@@ -1,4 +1,6 @@
-/** A figure that rests on uncertain constants: low <= likely <= high. */
+// Defines the two forms of an uncertain quantity: a low/likely/high estimate and a low/plan/high range.
+
+/** An estimate is a quantity that depends on uncertain parameters, with low ≤ likely ≤ high. */
 export interface Estimate<V = number> {
   readonly low: V;
   readonly likely: V;
@@ -8,15 +10,20 @@ export interface Estimate<V = number> {
 export const levels = ["low", "likely", "high"] as const;
 export type Level = (typeof levels)[number];
 
+/** Builds an estimate by calling a function for the low, likely and high levels. */
 export function eachLevel<V>(value: (level: Level) => V): Estimate<V> {
   return {low: value("low"), likely: value("likely"), high: value("high")};
 }
 
+/** Returns an estimate whose low, likely and high values are equal. */
 export function certain<V>(value: V): Estimate<V> {
   return {low: value, likely: value, high: value};
 }
 
-/** A figure of the bill: what the plan has, with its bounds. It may lie above what is likely, where the basis or a minimum asks for more. */
+/**
+ * A range is a BOM quantity with its low and high bounds. The planned value can exceed the likely value if the sizing
+ * method or a minimum size requires more.
+ */
 export interface Range<V = number> {
   readonly low: V;
   readonly plan: V;
@@ -26,10 +33,12 @@ export interface Range<V = number> {
 export const bounds = ["low", "plan", "high"] as const;
 export type Bound = (typeof bounds)[number];
 
+/** Builds a range by calling a function for the low, plan and high bounds. */
 export function eachBound<V>(value: (bound: Bound) => V): Range<V> {
   return {low: value("low"), plan: value("plan"), high: value("high")};
 }
 
+/** Returns a range whose low, plan and high values are equal. */
 export function fixedRange<V>(value: V): Range<V> {
   return {low: value, plan: value, high: value};
 }

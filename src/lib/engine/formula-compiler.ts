@@ -1,27 +1,45 @@
-/** A formula that was read: steps over numbered places, of which the first are its terms. */
-export type CompiledFormula = ReturnType<typeof compileFormula>;
+// Compiles formula text such as "t0 × t1 / 3600" to register instructions, and runs them on plain numbers or on
+// columns of Monte Carlo samples. docs/contributing/formula-engine.md describes the syntax.
+
+/** A formula compiled to instructions that read and write numbered registers. */
+export interface CompiledFormula {
+  readonly instructions: readonly Instruction[];
+  /** The registers hold the formula's operands first, followed by its constants and intermediate results. */
+  readonly registers: Float64Array;
+  /** The index of the register that holds the result after the last instruction. */
+  readonly resultRegister: number;
+}
 
 type Operator = (a: number, b: number, c: number) => number;
 
-interface Step extends Readonly<Record<"a" | "b" | "c" | "to", number>> {
+/** An instruction applies an operator to the registers `a`, `b` and `c`, and stores the result in `target`. */
+interface Instruction {
   readonly operator: Operator;
+  readonly a: number;
+  readonly b: number;
+  readonly c: number;
+  readonly target: number;
 }
 
 export const GB_PER_GIB = 1.073741824;
 const MB_PER_GIB = 1_073.741824;
-const TINY = 1e-9; // forgiven where a number is made whole: 3.0000000004 counts as 3
+/** Rounding and comparisons ignore floating-point errors up to this size, so 3.0000000004 counts as 3. */
+const TOLERANCE = 1e-9;
 
 const add: Operator = (a, b) => a + b;
 const multiply: Operator = (a, b) => a * b;
 const divide: Operator = (a, b) => a / b;
-const ceil = (a: number) => Math.ceil(a - TINY) + 0; // never −0
+const ceil = (a: number) => Math.ceil(a - TOLERANCE) + 0; // Adding 0 turns −0 into 0.
 
-/** Signs with how strongly they bind. Those of one operand stand behind it: conversions take the product before them. */
-const signs: Readonly<Record<string, readonly [strength: number, operator: Operator]>> = {
+/**
+ * This table gives each operator's precedence, where a higher number binds more tightly. All unary operators are
+ * postfix. Unit conversions have the precedence of multiplication, so they convert the whole product before them.
+ */
+const operators: Readonly<Record<string, readonly [precedence: number, operator: Operator]>> = {
   "?": [1, (a, b, c) => (a ? b : c)],
-  ">": [2, (a, b) => Number(a > b + TINY)],
-  "<": [2, (a, b) => Number(a < b - TINY)],
-  "≤": [2, (a, b) => Number(a <= b + TINY)],
+  ">": [2, (a, b) => Number(a > b + TOLERANCE)],
+  "<": [2, (a, b) => Number(a < b - TOLERANCE)],
+  "≤": [2, (a, b) => Number(a <= b + TOLERANCE)],
   "+": [3, add],
   "−": [3, (a, b) => a - b],
   "×": [4, multiply],
@@ -39,7 +57,7 @@ const functions: Readonly<Record<string, Operator>> = {
   max: (a, b) => Math.max(a, b),
   min: (a, b) => Math.min(a, b),
   ceil,
-  floor: (a) => Math.floor(a + TINY),
+  floor: (a) => Math.floor(a + TOLERANCE),
   round: roundHalfUp,
   "next odd": nextOdd,
   "up to odd": (a) => nextOdd(ceil(a)),
@@ -47,158 +65,198 @@ const functions: Readonly<Record<string, Operator>> = {
   log2: Math.log2
 };
 
-const endings: Readonly<Record<string, Operator>> = {
+/** A formula can end with a comma and one of these clauses, which is applied to its result. */
+const trailingClauses: Readonly<Record<string, Operator>> = {
   "to the cent": toCents,
   "or 0 if the total is 0": (a) => (Number.isFinite(a) ? a : 0)
 };
 
-/** Most steps are one of three, which take half the time without a call. */
+/** Applies an operator. The three most common operators are inlined, which halves their cost. */
 function operate(operator: Operator, a: number, b: number, c: number): number {
   if (operator === multiply) return a * b;
   if (operator === add) return a + b;
   return operator === divide ? a / b : operator(a, b, c);
 }
 
-/** Rounds half up: 2.5 gives 3. A billionth is forgiven, so that a sum such as 2.4999999999999996 counts as 2.5. */
+/** Rounds half up, so 2.5 becomes 3. A tolerance of 1e-9 makes a sum such as 2.4999999999999996 count as 2.5. */
 export function roundHalfUp(value: number): number {
   return Math.floor(value + 0.5 + 1e-9);
 }
 
-/** The next odd whole number: an even number of etcd members tolerates no more failures than one member fewer. */
+/**
+ * Adds 1 to an even integer and returns an odd integer unchanged. An even number of etcd members tolerates no more
+ * failures than the odd number below it.
+ */
 export function nextOdd(value: number): number {
   return value % 2 === 0 ? value + 1 : value;
 }
 
-const LEAST_MISSING = 1e-4;
+const MAX_TOLERANCE_CENTS = 1e-4;
 
-/** Rounds USD of at least 0 to whole cents, half up; products such as 1.005 count as the half cent they are written as. */
+/** Rounds a nonnegative USD amount half up to whole cents. 1.005 becomes 1.01 despite floating-point error. */
 export function toCents(usd: number): number {
-  const missing = Math.min(LEAST_MISSING, usd * 100 * 4 * Number.EPSILON);
-  return Math.floor(usd * 100 + missing + 0.5) / 100;
+  const toleranceCents = Math.min(MAX_TOLERANCE_CENTS, usd * 100 * 4 * Number.EPSILON);
+  return Math.floor(usd * 100 + toleranceCents + 0.5) / 100;
 }
 
 export function gbToGib(gb: number): number {
   return gb / GB_PER_GIB;
 }
 
-export function evaluateFormula({steps, places, result}: CompiledFormula, terms: readonly number[]): number {
-  for (let index = 0; index < terms.length; index++) places[index] = terms[index] as number;
-  for (let index = 0; index < steps.length; index++) {
-    const {operator, a, b, c, to} = steps[index] as Step;
-    places[to] = operate(operator, places[a] as number, places[b] as number, places[c] as number);
+/** Runs a compiled formula on one number per operand and returns the result. */
+export function evaluateFormula(
+  {instructions, registers, resultRegister}: CompiledFormula,
+  operands: readonly number[]
+): number {
+  for (let index = 0; index < operands.length; index++) registers[index] = operands[index] as number;
+
+  for (let index = 0; index < instructions.length; index++) {
+    const {operator, a, b, c, target} = instructions[index] as Instruction;
+    registers[target] = operate(operator, registers[a] as number, registers[b] as number, registers[c] as number);
   }
-  return places[result] as number;
+  return registers[resultRegister] as number;
 }
 
-/** Values of a number in some draws; one that is the same in all of them has a single value and a step of 0. */
+/** The values of one formula operand across Monte Carlo samples. */
 export interface Series {
   readonly values: Float64Array;
+  /** The stride is 1 if there is a value for each sample, and 0 if all samples share the first value. */
   readonly step: 0 | 1;
 }
 
-const FIRST = Int32Array.of(0);
+const FIRST_SAMPLE_ONLY = Int32Array.of(0);
 
-/** Works a formula out in many draws at once, each step in all of them before the next. */
+/**
+ * Runs a compiled formula on many Monte Carlo samples, one instruction at a time, and writes the results to `out`.
+ *
+ * @param samples The indexes of the samples to evaluate. Other entries of `out` are left unchanged.
+ */
 export function workOutAll(
   out: Float64Array,
-  {steps, places, result}: CompiledFormula,
-  terms: readonly Series[],
-  draws: Int32Array
+  {instructions, registers, resultRegister}: CompiledFormula,
+  inputs: readonly Series[],
+  samples: Int32Array
 ): void {
-  const series = Array.from(places, (_, place): Series => terms[place] ?? {values: places.subarray(place), step: 0});
-  for (const {operator, a, b, c, to} of steps) {
-    const operands = [series[a], series[b], series[c]] as [Series, Series, Series];
-    const varies = to === result || operands.some(({step}) => step === 1);
-    const values = to === result ? out : varies ? spareColumn(to, out.length) : new Float64Array(1);
-    fillStep(values, operator, operands, varies ? draws : FIRST);
-    series[to] = {values, step: varies ? 1 : 0};
+  const columns = Array.from(
+    registers,
+    (_, register): Series => inputs[register] ?? {values: registers.subarray(register), step: 0}
+  );
+
+  for (const {operator, a, b, c, target} of instructions) {
+    const operands = [columns[a], columns[b], columns[c]] as [Series, Series, Series];
+    const isResult = target === resultRegister;
+    const varies = isResult || operands.some(({step}) => step === 1);
+    const values = isResult ? out : varies ? getScratchColumn(target, out.length) : new Float64Array(1);
+    runInstructionOnSamples(values, operator, operands, varies ? samples : FIRST_SAMPLE_ONLY);
+    columns[target] = {values, step: varies ? 1 : 0};
   }
 }
 
-function fillStep(
+function runInstructionOnSamples(
   out: Float64Array,
   operator: Operator,
   operands: readonly [Series, Series, Series],
-  draws: Int32Array
+  samples: Int32Array
 ) {
-  const [{values: a, step: i}, {values: b, step: j}, {values: c, step: k}] = operands;
-  for (let index = 0; index < draws.length; index++) {
-    const draw = draws[index] as number;
-    out[draw] = operate(operator, a[draw * i] as number, b[draw * j] as number, c[draw * k] as number);
+  const [{values: a, step: strideA}, {values: b, step: strideB}, {values: c, step: strideC}] = operands;
+  for (let index = 0; index < samples.length; index++) {
+    const sample = samples[index] as number;
+    out[sample] = operate(
+      operator,
+      a[sample * strideA] as number,
+      b[sample * strideB] as number,
+      c[sample * strideC] as number
+    );
   }
 }
 
-const spare: Float64Array[] = [];
+/** Intermediate results reuse these buffers, one per register, to avoid an allocation per instruction. */
+const scratchColumns: Float64Array[] = [];
 
-function spareColumn(place: number, length: number): Float64Array {
-  if ((spare[place]?.length ?? 0) < length) spare[place] = new Float64Array(length);
-  return spare[place] as Float64Array;
+function getScratchColumn(register: number, length: number): Float64Array {
+  if ((scratchColumns[register]?.length ?? 0) < length) scratchColumns[register] = new Float64Array(length);
+  return scratchColumns[register] as Float64Array;
 }
 
-const token = / *(t\d+|\d+(?:,\d{3})*(?:\.\d+)?(?:e[-+]\d+)?|[GM]i?B in [GM]i?B|next odd|up to odd|\w+|.)/gy;
-/** Words behind a number that only the reader needs. */
-const units = / (?:h|parts|months|for gaps|in reserve)\b/g;
+const TOKEN = / *(t\d+|\d+(?:,\d{3})*(?:\.\d+)?(?:e[-+]\d+)?|[GM]i?B in [GM]i?B|next odd|up to odd|\w+|.)/gy;
+/** Matches the words that may follow a number to help the reader, as in "730 h". The compiler ignores them. */
+const ANNOTATION = / (?:h|parts|months|for gaps|in reserve)\b/g;
 
 /**
- * Reads a formula in which terms are called t0, t1, and so on.
+ * Compiles a formula whose operands are named t0, t1 and so on. The parser uses precedence climbing and emits
+ * instructions as it goes: each parsing function returns the register that holds its result.
  *
- * @throws Error where the text is none
+ * @throws Error if the text is not a valid formula
  */
-export function compileFormula(text: string, terms: number) {
-  const tokens = Array.from(text.replace(units, "").matchAll(token), ([, found = ""]) => found);
-  const places = new Array<number>(terms).fill(0);
-  const steps: Step[] = [];
-  let next = 0;
+export function compileFormula(text: string, operandCount: number): CompiledFormula {
+  const tokens = Array.from(text.replace(ANNOTATION, "").matchAll(TOKEN), ([, token = ""]) => token);
+  const registers = new Array<number>(operandCount).fill(0);
+  const instructions: Instruction[] = [];
+  let position = 0;
 
-  const step = (operator: Operator, a: number, b = a, c = a): number => {
-    steps.push({operator, a, b, c, to: places.length});
-    return places.push(0) - 1;
+  const emit = (operator: Operator, a: number, b = a, c = a): number => {
+    instructions.push({operator, a, b, c, target: registers.length});
+    return registers.push(0) - 1;
   };
-  const refuse = (what = "end of input"): never => {
-    throw new Error(`${JSON.stringify(text)} is not a valid formula: unexpected ${JSON.stringify(what)}`);
-  };
-  const expect = (sign: string) => (tokens[next] === sign ? next++ : refuse(tokens[next]));
 
-  const operand = (): number => {
-    const found = tokens[next++] ?? refuse();
-    if (/^t\d/.test(found)) return Number(found.slice(1));
-    if (/^\d/.test(found)) return places.push(Number(found.replaceAll(",", ""))) - 1;
-    if (found === "(") return closed(")");
-    return found === "|" ? step(Math.abs, closed("|")) : called(found);
+  const throwUnexpected = (token = "end of input"): never => {
+    throw new Error(`${JSON.stringify(text)} is not a valid formula: unexpected ${JSON.stringify(token)}`);
   };
-  const closed = (end: string): number => {
-    const inside = expression(0);
-    expect(end);
-    return inside;
+
+  const expect = (token: string) => (tokens[position] === token ? position++ : throwUnexpected(tokens[position]));
+
+  const parsePrimary = (): number => {
+    const token = tokens[position++] ?? throwUnexpected();
+    if (/^t\d/.test(token)) return Number(token.slice(1));
+    if (/^\d/.test(token)) return registers.push(Number(token.replaceAll(",", ""))) - 1;
+    if (token === "(") return parseUntil(")");
+    return token === "|" ? emit(Math.abs, parseUntil("|")) : parseCall(token);
   };
-  /** Of several numbers max and min take two at a time. */
-  const called = (name: string): number => {
-    const operator = functions[name] ?? refuse(name);
+
+  const parseUntil = (closingToken: string): number => {
+    const register = parseExpression(0);
+    expect(closingToken);
+    return register;
+  };
+
+  /** Parses a function call. Multiple arguments are folded from the left: max(a, b, c) is max(max(a, b), c). */
+  const parseCall = (name: string): number => {
+    const operator = functions[name] ?? throwUnexpected(name);
     expect("(");
-    let value = expression(0);
-    if (tokens[next] !== ",") value = step(operator, value);
-    while (tokens[next] === ",") {
-      next++;
-      value = step(operator, value, expression(0));
+    let register = parseExpression(0);
+    if (tokens[position] !== ",") register = emit(operator, register);
+    while (tokens[position] === ",") {
+      position++;
+      register = emit(operator, register, parseExpression(0));
     }
     expect(")");
-    return value;
+    return register;
   };
-  const expression = (least: number): number => {
-    let left = operand();
-    for (let sign = tokens[next] ?? ""; ; sign = tokens[next] ?? "") {
-      const [strength = 0, operator] = signs[sign] ?? [];
-      if (!operator || strength <= least) return left;
-      next++;
-      if (operator.length === 1) left = step(operator, left);
-      else if (sign === "?") left = step(operator, left, closed(":"), expression(0));
-      else left = step(operator, left, expression(sign === "^" ? strength - 1 : strength)); // powers of powers from the right
+
+  /** Parses an expression up to the first operator whose precedence is not above `outerPrecedence`. */
+  const parseExpression = (outerPrecedence: number): number => {
+    let left = parsePrimary();
+    while (true) {
+      const token = tokens[position] ?? "";
+      const [precedence = 0, operator] = operators[token] ?? [];
+      if (!operator || precedence <= outerPrecedence) return left;
+      position++;
+
+      const isRightAssociative = token === "^";
+      if (operator.length === 1) left = emit(operator, left);
+      else if (token === "?") left = emit(operator, left, parseUntil(":"), parseExpression(0));
+      else left = emit(operator, left, parseExpression(isRightAssociative ? precedence - 1 : precedence));
     }
   };
 
-  let result = expression(0);
-  if (next < tokens.length) expect(",");
-  for (const [words, ending] of Object.entries(endings)) if (text.includes(`, ${words}`)) result = step(ending, result);
-  if (!steps.length) result = step((a) => a, result); // in draws the last step fills the column
-  return {steps, places: Float64Array.from(places), result};
+  let resultRegister = parseExpression(0);
+  if (position < tokens.length) expect(",");
+  for (const [clause, operator] of Object.entries(trailingClauses)) {
+    if (text.includes(`, ${clause}`)) resultRegister = emit(operator, resultRegister);
+  }
+
+  // Evaluation over samples needs at least one instruction, because the last instruction fills the output column.
+  if (!instructions.length) resultRegister = emit((a) => a, resultRegister);
+
+  return {instructions, registers: Float64Array.from(registers), resultRegister};
 }

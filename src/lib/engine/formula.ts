@@ -1,64 +1,89 @@
+// Builds formulas from text, so that one definition provides both the calculation and the text shown in explanations.
+
 import {type CompiledFormula, compileFormula, evaluateFormula} from "./formula-compiler.js";
 import {memoize} from "./memoize.js";
 
 /**
- * A formula the model uses: how it is written and what it gives. Its terms are numbers of the model. A test works the
- * text out and compares the two, but for texts that are no formula, whose `prose` says what they are.
+ * A formula pairs a calculation with the text that explains it. A test evaluates the text and checks that it matches
+ * the calculation, unless `prose` is set.
  */
 export interface Formula {
-  /** What a text in words tells of, where the number is not to be worked out from it. */
-  readonly prose?: Prose;
-  /** The formula, with names or with values put in. */
+  /** The kind of procedure, if the text describes it in words and cannot be evaluated as arithmetic. */
+  readonly prose?: ProcedureKind;
+  /** Returns the formula text with the given operand names or values filled in. */
   readonly write: (...terms: string[]) => string;
-  /** The names of the terms; a sum of any number of terms has none. */
+  /** The operand names. A formula with any number of operands, such as a sum, has none. */
   readonly names: readonly string[];
   readonly apply: (...terms: number[]) => number;
-  /** The formula as it was read, for so many terms, where its text gives the number. */
-  readonly calculation?: (terms: number) => CompiledFormula;
+  /** Compiles the text for a number of operands. It is absent if `apply` is written by hand. */
+  readonly calculation?: (operandCount: number) => CompiledFormula;
 }
 
+const PLACEHOLDER = /\{([^}]*)\}/g;
+const OPTIONAL_SECTION = /\[([^\]]*\{([^}]*)\}[^\]]*)\]/g;
+
 /**
- * A formula as a reader sees it, which gives the number as well: "{machines} × {seconds each} / 3600". What stands in
- * square brackets is there where its term is: "{memory}[ + {of etcd}]".
+ * Defines a formula from text with named operands, such as "{machines} × {seconds each} / 3600". A section in square
+ * brackets applies only if its operand is passed: "{memory}[ + {etcd memory}]".
  *
- * @param names the names of its terms in their order, where that is not the order of the text
+ * @param names The operand names in argument order. By default, operands are in order of first appearance.
  */
 export const formula = memoize((text: string, ...names: string[]): Formula => {
-  const terms = names.length ? names : [...new Set(Array.from(text.matchAll(/\{([^}]*)\}/g), ([, name = ""]) => name))];
-  const place = (name = "") => terms.indexOf(name);
-  const write: Formula["write"] = (...given) =>
+  const operandNames = names.length
+    ? names
+    : [...new Set(Array.from(text.matchAll(PLACEHOLDER), ([, name = ""]) => name))];
+  const findPosition = (name = "") => operandNames.indexOf(name);
+
+  const formatText = (...operands: string[]) =>
     text
-      .replace(/\[([^\]]*\{([^}]*)\}[^\]]*)\]/g, (_, part, name) => (place(name) < given.length ? part : ""))
-      .replace(/\{([^}]*)\}/g, (_, name) => given[place(name)] ?? "");
-  return variadicFormula(write, terms);
+      .replace(OPTIONAL_SECTION, (_, section, name) => (findPosition(name) < operands.length ? section : ""))
+      .replace(PLACEHOLDER, (_, name) => operands[findPosition(name)] ?? "");
+  return variadicFormula(formatText, operandNames);
 });
 
-/** The same where the text depends on how many terms there are; those without names are called as their values are. */
-export function variadicFormula(write: Formula["write"], names: readonly string[] = []): Formula {
-  const calculations: CompiledFormula[] = [];
-  const calculation = (terms: number) => {
-    calculations[terms] ??= compileFormula(write(...Array.from({length: terms}, (_, index) => `t${index}`)), terms);
-    return calculations[terms];
+/**
+ * Defines a formula whose text depends on the number of operands. The text is compiled once per operand count. Without
+ * `names`, explanations refer to each operand by its label.
+ */
+export function variadicFormula(format: Formula["write"], names: readonly string[] = []): Formula {
+  const compiledByOperandCount: CompiledFormula[] = [];
+  const compile = (operandCount: number) => {
+    compiledByOperandCount[operandCount] ??= compileFormula(
+      format(...Array.from({length: operandCount}, (_, index) => `t${index}`)),
+      operandCount
+    );
+    return compiledByOperandCount[operandCount];
   };
-  return {names, write, calculation, apply: (...terms) => evaluateFormula(calculation(terms.length), terms)};
+  return {
+    names,
+    write: format,
+    calculation: compile,
+    apply: (...terms) => evaluateFormula(compile(terms.length), terms)
+  };
 }
 
 /**
- * The formula of a template whose terms stand behind their names: `{machines}${machines} × {seconds each}${seconds}`. Terms
- * without names are called as their values are.
+ * Defines a formula from the strings of a tagged template, such as `{machines}${machines} × {seconds each}${seconds}`.
+ * If the template has no names in braces, explanations refer to each operand by its label.
  */
 export const formulaFromTemplate = memoize((template: readonly string[]): Formula => {
-  const parts = template.map((part) => part.replace(/\s+/g, " "));
-  const text = parts.join("").trim();
-  const withTerms = (terms: readonly string[]) => parts.map((part, index) => part + (terms[index] ?? "")).join("");
-  return text.includes("{") ? formula(text) : variadicFormula((...terms) => withTerms(terms).trim());
+  const segments = template.map((segment) => segment.replace(/\s+/g, " "));
+  const text = segments.join("").trim();
+  const interleave = (terms: readonly string[]) =>
+    segments.map((segment, index) => segment + (terms[index] ?? "")).join("");
+  return text.includes("{") ? formula(text) : variadicFormula((...terms) => interleave(terms).trim());
 });
 
-export function inGroups(size: number, terms: readonly string[], write: (...group: string[]) => string): string[] {
+/** Splits a flat list of operands into consecutive groups of `size`, and returns the formatted text of each group. */
+export function inGroups(
+  size: number,
+  terms: readonly string[],
+  formatGroup: (...group: string[]) => string
+): string[] {
   return Array.from({length: terms.length / size}, (_, index) =>
-    write(...terms.slice(index * size, (index + 1) * size))
+    formatGroup(...terms.slice(index * size, (index + 1) * size))
   );
 }
 
-/** Apportioned by a procedure, on a globe, fitted to points, looked up in a table, or searched for step by step. */
-type Prose = "apportioned" | "distance" | "fitted" | "looked-up" | "searched";
+/** The kinds of calculation that a formula describes in words instead of arithmetic. */
+type ProcedureKind = "apportioned" | "distance" | "fitted" | "looked-up" | "searched";

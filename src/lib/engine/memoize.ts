@@ -1,43 +1,54 @@
-/** What is known for some keys: the result for these, and what is known for one key more. */
-interface Memory<T> {
-  isKnown: boolean;
+// Caches function results by argument, without keeping object arguments alive.
+
+/** A node in the cache trie. The path from the root to a node is a sequence of keys. */
+interface CacheNode<T> {
+  hasResult: boolean;
   result: T | undefined;
-  byObject: WeakMap<object, Memory<T>> | undefined;
-  byValue: Map<unknown, Memory<T>> | undefined;
+  byObject: WeakMap<object, CacheNode<T>> | undefined;
+  byValue: Map<unknown, CacheNode<T>> | undefined;
 }
 
-const empty = <T>(): Memory<T> => ({isKnown: false, result: undefined, byObject: undefined, byValue: undefined});
+function createNode<T>(): CacheNode<T> {
+  return {hasResult: false, result: undefined, byObject: undefined, byValue: undefined};
+}
 
 /**
- * The same function, worked out once for the same arguments. Objects count by identity, and what follows from one is
- * forgotten with it.
+ * Returns a version of a function that caches its result for each combination of arguments. Objects are compared by
+ * identity and held weakly, so their results are garbage-collected with them.
  *
- * @param keysOf what the result depends on, where that is not the arguments as they are
- * @param most beyond so many texts or numbers in the place of one key, all of them are forgotten
+ * @param getKeys Returns the cache keys for a call. By default, the keys are the arguments.
+ * @param maxPrimitiveKeys When one key position exceeds this many primitive values, all of those entries are evicted.
  */
-export function memoize<Given extends unknown[], T>(
-  make: (...given: Given) => T,
-  keysOf?: NoInfer<(...given: Given) => readonly unknown[]>,
-  most = 2_000
-): (...given: Given) => T {
-  const root = empty<T>();
-  return (...given) => {
-    const keys = keysOf ? keysOf(...given) : given;
-    let memory = root;
+export function memoize<Args extends unknown[], T>(
+  compute: (...args: Args) => T,
+  getKeys?: NoInfer<(...args: Args) => readonly unknown[]>,
+  maxPrimitiveKeys = 2_000
+): (...args: Args) => T {
+  const root = createNode<T>();
+
+  return (...args) => {
+    const keys = getKeys ? getKeys(...args) : args;
+    let node = root;
     for (let index = 0; index < keys.length; index++) {
       const key = keys[index];
-      const known = typeof key === "object" && key ? memory.byObject?.get(key) : memory.byValue?.get(key);
-      memory = known ?? added(memory, key, most);
+      const child = typeof key === "object" && key ? node.byObject?.get(key) : node.byValue?.get(key);
+      node = child ?? addChild(node, key, maxPrimitiveKeys);
     }
-    if (!memory.isKnown) memory.result = make(...given);
-    memory.isKnown = true;
-    return memory.result as T;
+
+    if (!node.hasResult) node.result = compute(...args);
+    node.hasResult = true;
+    return node.result as T;
   };
 }
 
-function added<T>(memory: Memory<T>, key: unknown, most: number): Memory<T> {
-  const next = empty<T>();
-  if (typeof key === "object" && key) memory.byObject = (memory.byObject ?? new WeakMap()).set(key, next);
-  else memory.byValue = (memory.byValue && memory.byValue.size < most ? memory.byValue : new Map()).set(key, next);
-  return next;
+function addChild<T>(node: CacheNode<T>, key: unknown, maxPrimitiveKeys: number): CacheNode<T> {
+  const child = createNode<T>();
+  if (typeof key === "object" && key) {
+    node.byObject ??= new WeakMap();
+    node.byObject.set(key, child);
+  } else {
+    if (!node.byValue || node.byValue.size >= maxPrimitiveKeys) node.byValue = new Map();
+    node.byValue.set(key, child);
+  }
+  return child;
 }

@@ -1,26 +1,30 @@
+// Defines the model's value type and the operations on it. Each operation delegates to the active evaluator, which
+// yields a number, an explanation tree or a column of samples. See docs/contributing/formula-engine.md.
+
 import {type Estimate, eachBound, eachLevel, type Level, levelOf, type Range} from "./estimates.js";
 import {type Formula, formulaFromTemplate} from "./formula.js";
 import {evaluateFormula} from "./formula-compiler.js";
 import {memoize} from "./memoize.js";
 
+/** The values that one model quantity takes in a Monte Carlo simulation, indexed by sample. */
 export interface SampleColumn {
   readonly id: number;
   readonly values: Float64Array;
 }
 
 /**
- * Where a number comes from: an input of the scenario (`field`), a cell of data/ (`cell`), or a formula over other
- * explanations (`terms`).
+ * An explanation tells where a number comes from: a scenario input (`field`), a cell of a data table (`cell`), or a
+ * formula applied to other explanations (`terms`).
  */
 export interface Explanation {
   readonly label: string;
-  /** Where it stands, such as the line of the bill, for values that share a label. */
+  /** The location, such as a BOM line, distinguishes values that have the same label. */
   readonly place?: string | undefined;
   readonly value: number;
   readonly unit: string;
-  /** The formula with the names of its terms. */
+  /** The formula, written with the names of its terms. */
   readonly formula?: string;
-  /** The formula with their values put in. */
+  /** The formula, written with the numeric values of its terms. */
   readonly substituted?: string;
   readonly terms?: readonly Explanation[];
   readonly field?: string;
@@ -28,43 +32,45 @@ export interface Explanation {
   readonly source?: string;
   readonly section?: string;
   readonly kind?: string;
-  /** Over which range the constant was measured; empty where nobody measured it. */
+  /** The range over which the parameter was measured. It is empty if the parameter was never measured. */
   readonly measuredRange?: string;
-  /** What the table says of a cell: why it is taken, and what speaks against it. */
+  /** The data table's rationale for the value, including any caveats. */
   readonly why?: string;
-  /** When a price held, where its source says so. */
+  /** The date on which a price was valid, or "undated" if its source gives no date. */
   readonly asOf?: string;
-  /** How sure a price is: high, medium or low. */
+  /** The confidence in a price: high, medium or low. */
   readonly confidence?: string;
 }
 
 /**
- * A number of the model. It is plain in a plan; where a plan is explained, it knows the formula and the terms it follows
- * from; where draws are planned at once, it has a value for each of them. The model is written once for all three.
+ * A quantity in the model. Depending on the active evaluator, it is a plain number, an explanation tree or a column of
+ * Monte Carlo samples. Model code is written once for all three.
  */
 export type Value = number | Explanation | SampleColumn;
 
+/** The type `T` with every nested `Value` replaced by a plain number. */
 export type Evaluated<T> = Holding<T, number>;
 
+/** The type `T` with every nested `Value` narrowed to `Kind`, the representation that one evaluator produces. */
 export type Holding<T, Kind extends Value> = [Value] extends [T]
   ? Kind | Exclude<T, Value>
-  : T extends Whole
+  : T extends Leaf
     ? T
     : {[K in keyof T]: Holding<T[K], Kind>};
 
-type Whole =
+type Leaf =
   | string
   | number
   | boolean
   | null
   | undefined
   | ReadonlyMap<unknown, unknown>
-  | ((...given: never[]) => unknown);
+  | ((...args: never[]) => unknown);
 
-/** A number that is sure, or one with a low and a high end. */
+/** An input to a formula: either a single value or an uncertain value with low and high bounds. */
 export type Operand = Value | Estimate<Value> | Range<Value>;
 
-/** What formulas over some terms give: a range or an estimate where one of the terms is one. */
+/** The type of a formula's result. It is a range or an estimate if any operand is one, and otherwise a single value. */
 export type Result<Terms extends readonly Operand[]> = [Terms[number]] extends [Value]
   ? Value
   : [Operand] extends [Terms[number]]
@@ -73,66 +79,76 @@ export type Result<Terms extends readonly Operand[]> = [Terms[number]] extends [
       ? Estimate<Value>
       : Range<Value>;
 
+/** A template tag that evaluates its template as a formula, with the interpolated values as operands. */
 export type FormulaTag = <Terms extends readonly Operand[]>(
   template: TemplateStringsArray,
   ...terms: Terms
 ) => Result<Terms>;
 
 /**
- * Works a formula out. It stands in a template, where a term may have a name before it, or is a rule that others use as well:
- * figure("Hours", "h")`{machines}${machines} × {seconds each}${seconds} / 3600`.
+ * Evaluates a formula with the active evaluator and gives the result a label and a unit. Pass a shared formula with its
+ * operands, or write the formula as a tagged template in which a name in braces can precede each operand.
+ *
+ * @example
+ * figure("Hours", "h")`{machines}${machines} × {seconds each}${seconds} / 3600`
  */
 export function figure(label: string, unit: string): FormulaTag;
 export function figure<Terms extends readonly Operand[]>(
   label: string,
   unit: string,
-  rule: Formula,
+  formula: Formula,
   ...terms: Terms
 ): Result<Terms>;
-export function figure(label: string, unit: string, rule?: Formula, ...terms: Operand[]): unknown {
-  if (rule) return applyFormula(rule, terms, label, unit);
-  return (template: TemplateStringsArray, ...inIt: Operand[]) =>
-    applyFormula(formulaFromTemplate(template), inIt, label, unit);
+export function figure(label: string, unit: string, formula?: Formula, ...terms: Operand[]): unknown {
+  if (formula) return applyFormula(formula, terms, label, unit);
+  return (template: TemplateStringsArray, ...operands: Operand[]) =>
+    applyFormula(formulaFromTemplate(template), operands, label, unit);
 }
 
-function applyFormula(rule: Formula, terms: readonly Operand[], label: string, unit: string): Operand {
-  let areUncertain = false;
-  let middle: "plan" | "likely" | undefined;
+/** Applies a formula once, or at the low, middle and high levels if any operand has bounds. */
+function applyFormula(formula: Formula, terms: readonly Operand[], label: string, unit: string): Operand {
+  let isUncertain = false;
+  let middleKey: "plan" | "likely" | undefined;
   for (let index = 0; index < terms.length; index++) {
     const term = terms[index] as Operand;
     if (!hasBounds(term)) continue;
-    areUncertain ||= term.low !== term.high || term.low !== valueAt(term, "likely");
-    if (middle !== "plan") middle = "plan" in term ? "plan" : "likely";
+    isUncertain ||= term.low !== term.high || term.low !== selectValueAtLevel(term, "likely");
+    if (middleKey !== "plan") middleKey = "plan" in term ? "plan" : "likely";
   }
-  if (!middle) return way.apply(rule, terms as readonly Value[], label, unit);
-  const value = way.apply(rule, valuesOf(terms, "likely"), label, unit);
-  const least = areUncertain ? way.apply(rule, valuesOf(terms, "low"), label, unit) : value; // the same where all terms are sure
-  const most = areUncertain ? way.apply(rule, valuesOf(terms, "high"), label, unit) : value;
-  return middle === "plan" ? {low: least, plan: value, high: most} : {low: least, likely: value, high: most};
+
+  if (!middleKey) return activeEvaluator.apply(formula, terms as readonly Value[], label, unit);
+
+  const value = activeEvaluator.apply(formula, selectValuesAtLevel(terms, "likely"), label, unit);
+  const low = isUncertain ? activeEvaluator.apply(formula, selectValuesAtLevel(terms, "low"), label, unit) : value;
+  const high = isUncertain ? activeEvaluator.apply(formula, selectValuesAtLevel(terms, "high"), label, unit) : value;
+  return middleKey === "plan" ? {low, plan: value, high} : {low, likely: value, high};
 }
 
-/** The terms at one level; a copy has the right length at once, where pushing would reserve much more. */
-function valuesOf(terms: readonly Operand[], level: Level): Value[] {
+/** Returns each operand's value at one level. It overwrites a copy, because `push()` would over-allocate the array. */
+function selectValuesAtLevel(terms: readonly Operand[], level: Level): Value[] {
   const values = terms.slice();
-  for (let index = 0; index < terms.length; index++) values[index] = valueAt(terms[index] as Operand, level);
+  for (let index = 0; index < terms.length; index++) values[index] = selectValueAtLevel(terms[index] as Operand, level);
   return values as Value[];
 }
 
-function valueAt(term: Operand, level: Level): Value {
+function selectValueAtLevel(term: Operand, level: Level): Value {
   if (!hasBounds(term)) return term;
   if (level !== "likely") return level === "low" ? term.low : term.high;
   return "plan" in term ? term.plan : term.likely;
 }
 
+/** Converts an operand to a low/likely/high estimate. A single value is used for all three levels. */
 export const estimateOf = (term: Operand): Estimate<Value> =>
-  hasBounds(term) && "likely" in term ? term : eachLevel((level) => valueAt(term, level));
+  hasBounds(term) && "likely" in term ? term : eachLevel((level) => selectValueAtLevel(term, level));
 
-export const rangeOf = (term: Operand): Range<Value> => eachBound((bound) => valueAt(term, levelOf[bound]));
+/** Converts an operand to a low/plan/high range. A single value is used for all three bounds. */
+export const rangeOf = (term: Operand): Range<Value> => eachBound((bound) => selectValueAtLevel(term, levelOf[bound]));
 
 function hasBounds(term: Operand): term is Estimate<Value> | Range<Value> {
   return typeof term === "object" && "low" in term;
 }
 
+/** A data table row that cites its source. */
 export interface SourcedRow {
   readonly id: string;
   readonly source: string;
@@ -140,54 +156,57 @@ export interface SourcedRow {
   readonly kind: string;
 }
 
+/** The names of the numeric columns of the row type `R`. */
 export type NumberColumn<R> = {[K in keyof R]: R[K] extends number | null ? K : never}[keyof R] & string;
 
+/** Wraps a scenario input as a model value, so that explanations can trace it to the scenario field. */
 export function fromScenario(field: string, label: string, unit: string, value: number): Value {
-  return way.fromScenario(field, label, unit, value);
+  return activeEvaluator.fromScenario(field, label, unit, value);
 }
 
-/** A number that stands in data/; an empty cell counts as 0. */
+/** Wraps a cell of a table in data/ as a model value. An empty cell counts as 0. */
 export function fromTable<R extends SourcedRow>(file: string, row: R, column: NumberColumn<R>): Value {
-  return way.fromTable(file, row, column);
+  return activeEvaluator.fromTable(file, row, column);
 }
 
-/** The same value, told apart from others of its name by where it stands. */
-export function withLocation<T extends Operand>(place: string, term: T): Result<[T]>;
-export function withLocation(place: string, term: Operand): Operand {
-  if (isPlain()) return term;
-  if (!hasBounds(term)) return way.placedAt(place, term);
-  const placed = eachLevel((level) => way.placedAt(place, valueAt(term, level)));
-  return "plan" in term ? rangeOf(placed) : placed;
+/** Tags a value with a location, such as a BOM line, so that explanations can tell same-label values apart. */
+export function withLocation<T extends Operand>(location: string, term: T): Result<[T]>;
+export function withLocation(location: string, term: Operand): Operand {
+  if (isNumberEvaluatorActive()) return term;
+  if (!hasBounds(term)) return activeEvaluator.placedAt(location, term);
+  const located = eachLevel((level) => activeEvaluator.placedAt(location, selectValueAtLevel(term, level)));
+  return "plan" in term ? rangeOf(located) : located;
 }
 
-type Makers<T> = {readonly [Key in keyof T]: () => T[Key]};
+type Initializers<T> = {readonly [Key in keyof T]: () => T[Key]};
 
 /**
- * Adds fields that are worked out when first asked for, to an object that nobody else has yet. To who writes, sends or
- * copies it, the object is plain data.
+ * Adds properties that are computed on first access and then cached. They are enumerable, so serializing or copying the
+ * object treats them as plain data. The object is modified in place and must not be shared yet.
  */
-export function defineLazyProperties<Given extends object, More extends object>(
-  given: Given,
-  make: Makers<More>
-): Omit<Given, keyof More> & More {
-  const makers: Record<string, () => unknown> = {...(given as Waiting)[waiting]};
-  for (const key in make) makers[key] = lazy(make[key]);
-  Object.defineProperty(given, waiting, {value: makers, configurable: true});
-  for (const key in make) Object.defineProperty(given, key, getterOf(key));
-  return given as unknown as Omit<Given, keyof More> & More;
+export function defineLazyProperties<Target extends object, Added extends object>(
+  target: Target,
+  initializers: Initializers<Added>
+): Omit<Target, keyof Added> & Added {
+  const getters: Record<string, () => unknown> = {...(target as HasLazyGetters)[lazyGetters]};
+  for (const key in initializers) getters[key] = lazy(initializers[key]);
+
+  Object.defineProperty(target, lazyGetters, {value: getters, configurable: true});
+  for (const key in initializers) Object.defineProperty(target, key, getLazyDescriptor(key));
+  return target as unknown as Omit<Target, keyof Added> & Added;
 }
 
-const waiting = Symbol("waiting");
+const lazyGetters = Symbol("waiting");
 
-interface Waiting {
-  readonly [waiting]?: Readonly<Record<string, () => unknown>>;
+interface HasLazyGetters {
+  readonly [lazyGetters]?: Readonly<Record<string, () => unknown>>;
 }
 
-/** The same getter for a name on all objects, so that these have the same shape. */
-const getterOf = memoize(
+/** Returns one shared getter per property name, so that objects with the same lazy properties share a V8 shape. */
+const getLazyDescriptor = memoize(
   (key: string): PropertyDescriptor => ({
-    get(this: Waiting) {
-      return this[waiting]?.[key]?.();
+    get(this: HasLazyGetters) {
+      return this[lazyGetters]?.[key]?.();
     },
     enumerable: true,
     configurable: true
@@ -195,125 +214,153 @@ const getterOf = memoize(
 );
 
 /**
- * A choice that follows from numbers: which row counts, how many there are, whether at all. The same numbers lead to the
- * same choice; choices are told apart by identity. Of draws, those that choose alike are planned together.
+ * Makes a control-flow decision from model values, such as which table row applies. `decide` must be pure, and its
+ * results are compared by identity. In a simulation, samples with the same result are evaluated together.
  */
-export function branchOn<T>(pick: (...numbers: number[]) => T, ...terms: Value[]): T {
-  return way.choose(pick, terms);
+export function branchOn<T>(decide: (...numbers: number[]) => T, ...terms: Value[]): T {
+  return activeEvaluator.choose(decide, terms);
 }
 
-/** The same from all numbers of a structure, which `pick` gets by their names; it has to keep none of it. */
-export function branchOnFields<Of extends object, T>(of: Of, pick: (numbers: Evaluated<Of>) => T): T {
-  if (isPlain()) return pick(of as Evaluated<Of>);
-  const {terms, at} = termsIn(of);
-  return way.choose((...numbers) => pick(at(numbers)), terms);
+/**
+ * Makes a control-flow decision from all model values nested in an object. `decide` receives a copy with plain numbers,
+ * and must not retain it because the copy is reused for every sample.
+ */
+export function branchOnFields<Structure extends object, T>(
+  structure: Structure,
+  decide: (numbers: Evaluated<Structure>) => T
+): T {
+  if (isNumberEvaluatorActive()) return decide(structure as Evaluated<Structure>);
+  const {terms, substitute} = extractValues(structure);
+  return activeEvaluator.choose((...numbers) => decide(substitute(numbers)), terms);
 }
 
-/** All numbers of a structure, as those of one of the draws. */
-export function shownNumbers<Of extends object>(of: Of): Evaluated<Of> {
-  if (isPlain()) return of as Evaluated<Of>;
-  const {terms, at} = termsIn(of);
-  return at(terms.map(representativeNumber));
+/** Returns an object with every nested model value as a plain number. In a simulation, it uses one of the samples. */
+export function shownNumbers<Structure extends object>(structure: Structure): Evaluated<Structure> {
+  if (isNumberEvaluatorActive()) return structure as Evaluated<Structure>;
+  const {terms, substitute} = extractValues(structure);
+  return substitute(terms.map(representativeNumber));
 }
 
-/** The values of a structure that are no plain numbers, and the structure with numbers in their places: always the same one, filled anew. */
-function termsIn<Of extends object>(of: Of) {
+interface ExtractedValues<Structure> {
+  /** The explanations and sample columns that are nested in the object. */
+  readonly terms: Value[];
+  /** Replaces each term with a number. Every call overwrites and returns the same copy of the object. */
+  readonly substitute: (numbers: readonly number[]) => Evaluated<Structure>;
+}
+
+function extractValues<Structure extends object>(structure: Structure): ExtractedValues<Structure> {
   const terms: Value[] = [];
-  const places: {readonly copy: Record<string, unknown>; readonly key: string}[] = [];
-  const copied = (part: object): object => {
-    const copy = (Array.isArray(part) ? [] : {}) as Record<string, unknown>;
-    for (const [key, value] of Object.entries(part)) {
+  const slots: {readonly copy: Record<string, unknown>; readonly key: string}[] = [];
+  const deepCopy = (source: object): object => {
+    const copy = (Array.isArray(source) ? [] : {}) as Record<string, unknown>;
+    for (const [key, value] of Object.entries(source)) {
       if (typeof value !== "object" || value === null) copy[key] = value;
-      else if (!isValue(value)) copy[key] = copied(value);
-      else places[terms.push(value) - 1] = {copy, key};
+      else if (!isValue(value)) copy[key] = deepCopy(value);
+      else slots[terms.push(value) - 1] = {copy, key};
     }
     return copy;
   };
-  const numbers = copied(of) as Evaluated<Of>;
-  const at = (all: readonly number[]) => {
+
+  const root = deepCopy(structure) as Evaluated<Structure>;
+  const substitute = (numbers: readonly number[]) => {
     let index = 0;
-    for (const {copy, key} of places) copy[key] = all[index++];
-    return numbers;
+    for (const {copy, key} of slots) copy[key] = numbers[index++];
+    return root;
   };
-  return {terms, at};
+  return {terms, substitute};
 }
 
 function isValue(value: object): value is Explanation | SampleColumn {
   return ("value" in value && "unit" in value) || ("values" in value && value.values instanceof Float64Array);
 }
 
-/** The number itself, as a choice: draws with another one are planned apart. */
+/** Returns a value as a plain number. In a simulation this branches: each distinct number is evaluated separately. */
 export function numberOf(value: Value): number {
-  const known = cacheKey(value);
-  return typeof known === "number" ? known : branchOn((number) => number, known);
+  const key = cacheKey(value);
+  return typeof key === "number" ? key : branchOn((number) => number, key);
 }
 
-/** Whether a test holds for sure. Only for short cuts that give the same number by fewer steps. */
+/**
+ * Returns whether a condition is certain to hold in every sample, without branching. Use it only to choose a shortcut
+ * that gives the same result as the general case.
+ */
 export function holdsForAllSamples(test: (...numbers: number[]) => boolean, ...terms: Value[]): boolean {
-  return way.always(test, terms);
+  return activeEvaluator.always(test, terms);
 }
 
-/** The number, or that of one of the draws: for words, and for what need not differ between draws. */
+/**
+ * Returns a value as a plain number without branching. In a simulation it returns one of the samples, so use it only
+ * for messages and for results that need not vary between samples.
+ */
 export function representativeNumber(value: Value): number {
-  const known = cacheKey(value);
-  return typeof known === "number" ? known : way.shown(known);
+  const key = cacheKey(value);
+  return typeof key === "number" ? key : activeEvaluator.shown(key);
 }
 
-/** What figures are remembered by: values with the same identity lead to the same figures. */
+/** Returns the memoization key of a value: its number, or the sample column itself, which is compared by identity. */
 export function cacheKey(value: Value): number | SampleColumn {
   return typeof value === "object" && "value" in value ? value.value : value;
 }
 
-/** How the model works numbers out: plainly, with where they come from, or over draws. */
+/** An evaluator implements the model's primitive operations for one representation of values. */
 export interface Evaluator<V = Value> {
   readonly fromScenario: (field: string, label: string, unit: string, value: number) => V;
   readonly fromTable: <R extends SourcedRow>(file: string, row: R, column: NumberColumn<R>) => V;
-  readonly apply: (rule: Formula, terms: readonly V[], label: string, unit: string) => V;
-  readonly placedAt: (place: string, value: V) => V;
-  readonly choose: <T>(pick: (...numbers: number[]) => T, terms: readonly V[]) => T;
+  readonly apply: (formula: Formula, terms: readonly V[], label: string, unit: string) => V;
+  /** Tags a value with a location that explanations display. */
+  readonly placedAt: (location: string, value: V) => V;
+  /** Calls `decide` with the terms as plain numbers and returns its decision. */
+  readonly choose: <T>(decide: (...numbers: number[]) => T, terms: readonly V[]) => T;
+  /** Returns whether the condition is certain to hold in every sample. */
   readonly always: (test: (...numbers: number[]) => boolean, terms: readonly V[]) => boolean;
-  /** One of the numbers of a column. */
+  /** Returns one representative sample of a column. */
   readonly shown: (column: SampleColumn) => number;
 }
 
+/** The default evaluator computes plain numbers and ignores labels and units. */
 export const numberEvaluator: Evaluator<number> = {
   fromScenario: (_field, _label, _unit, value) => value,
   fromTable: (_file, row, column) => (row[column] ?? 0) as number,
   apply: ({apply, calculation}, terms) =>
     calculation ? evaluateFormula(calculation(terms.length), terms) : apply(...terms),
-  placedAt: (_place, value) => value,
-  choose: (pick, terms) => pick(...terms),
+  placedAt: (_location, value) => value,
+  choose: (decide, terms) => decide(...terms),
   always: (test, terms) => test(...terms),
   shown: ({values: [first = Number.NaN]}) => first
 };
 
-let way = numberEvaluator as unknown as Evaluator;
+let activeEvaluator = numberEvaluator as unknown as Evaluator;
 
-const isPlain = () => way === (numberEvaluator as unknown);
+const isNumberEvaluatorActive = () => activeEvaluator === (numberEvaluator as unknown);
 
-/** Works something out in a way of its own. What is put off until somebody asks is put off by `lazy`, which keeps the way. */
-export function withEvaluator<V extends Value, T>(given: Evaluator<V>, work: () => T): Holding<T, V> {
-  const before = way;
-  way = given as unknown as Evaluator;
+/**
+ * Runs a synchronous function with the given evaluator active, then restores the previous one. Wrap deferred work in
+ * `lazy()` so that it runs with the same evaluator.
+ */
+export function withEvaluator<V extends Value, T>(evaluator: Evaluator<V>, run: () => T): Holding<T, V> {
+  const previous = activeEvaluator;
+  activeEvaluator = evaluator as unknown as Evaluator;
   try {
-    return work() as Holding<T, V>;
+    return run() as Holding<T, V>;
   } finally {
-    way = before;
+    activeEvaluator = previous;
   }
 }
 
-/** A key for whoever remembers values: those of one way are of no use in another. */
-export const currentEvaluator = (): Evaluator => way;
+/** Returns the active evaluator. Include it in the key of any cache of model values, which are evaluator-specific. */
+export const currentEvaluator = (): Evaluator => activeEvaluator;
 
-export function evaluateAsNumbers<T>(work: () => T): Evaluated<T> {
-  return withEvaluator(numberEvaluator, work);
+/** Runs model code with the number evaluator, so that every value in the result is a plain number. */
+export function evaluateAsNumbers<T>(run: () => T): Evaluated<T> {
+  return withEvaluator(numberEvaluator, run);
 }
 
-export function lazy<T>(make: () => T): () => T {
-  const own = way;
-  let made: {readonly value: T} | undefined;
+/** Returns a function that computes a result on its first call and caches it, using the evaluator active right now. */
+export function lazy<T>(compute: () => T): () => T {
+  const evaluator = activeEvaluator;
+  let cached: {readonly value: T} | undefined;
   return () => {
-    made ??= {value: withEvaluator(own, make) as T};
-    return made.value;
+    cached ??= {value: withEvaluator(evaluator, compute) as T};
+    return cached.value;
   };
 }
