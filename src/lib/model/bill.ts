@@ -1,3 +1,5 @@
+// Defines the lines of the bill of materials (BOM), the selectors that filter them, and the notices of a plan.
+
 import type {BillRow} from "../catalog/schemas.js";
 import type {Role} from "../catalog/vocabulary.js";
 import {product} from "../engine/common-formulas.js";
@@ -5,7 +7,7 @@ import {fixedRange, type Range} from "../engine/estimates.js";
 import {type Evaluated, figure, type Value} from "../engine/value.js";
 import type {FieldKey} from "../scenario/fields.js";
 
-/** What of a line of the bill does not depend on where it stands. Sizes are for one node, or for one instance. */
+/** The hardware of a BOM line, regardless of its region or cluster. Sizes are per node or per instance. */
 export interface BillLineSpec {
   readonly role: Role;
   readonly component: string;
@@ -14,56 +16,66 @@ export interface BillLineSpec {
   readonly vcpu: Range<Value>;
   readonly memoryGiB: Range<Value>;
   readonly storageGB: Range<Value>;
-  /** max(nodes, instances) × size */
+  /** Each total is the size multiplied by the node count or instance count, whichever is larger. */
   readonly total: {readonly vcpu: Range<Value>; readonly memoryGiB: Range<Value>; readonly storageGB: Range<Value>};
-  /** vCPU of each that share no core, where pods run beside etcd; where none do, that is all of a control plane. */
+  /**
+   * The vCPUs per node that must not be overcommitted, if other pods run next to etcd. If it is absent, this applies to
+   * all vCPUs of a control plane node.
+   */
   readonly unsharedVcpu?: Value;
   readonly storageClass: string;
-  /** Whose figures the plan's are: the guide's, or the demand's where it asks for more. */
+  /** The sizing method that determined the line: the guide, or calculated demand if that requires more. */
   readonly basis: "guide" | "demand";
   readonly source: string;
 }
 
+/** A BOM line with its location and disk performance requirements, expressed in model values. */
 export interface BillLineValues extends BillLineSpec {
   readonly id: string;
   readonly region: string;
   readonly managementCluster: string | null;
   readonly instances?: Value;
-  /** The same with its bounds, where more demand takes more instances and not larger ones. */
+  /** The instance count with its bounds, for components that scale out instead of up. */
   readonly instanceRange?: Range<Value>;
   readonly objectTB?: Range<Value>;
-  /** What each of its disks has to do at its busiest, where it is written to; the time of a write is p99, etcd's fsync. */
+  /** The peak IOPS that each disk must sustain, or `null` if the line has no write load. */
   readonly iops: Value | null;
   readonly writeMBps?: Value;
+  /** The p99 write latency that each disk must meet. For etcd, this is the fsync latency. */
   readonly latencyMs: Value | null;
 }
 
+/** A BOM line with plain numbers, as it appears in a plan. */
 export type BillLine = Evaluated<BillLineValues>;
 
 export const BILL = "guide/bill.csv";
 
-type Sizing = Pick<BillLineValues, "nodes" | "vcpu" | "memoryGiB" | "storageGB">;
+type LineSizes = Pick<BillLineValues, "nodes" | "vcpu" | "memoryGiB" | "storageGB">;
 
-export function sizedRow(row: BillRow, sizes: Sizing, count: Range<Value>): BillLineSpec {
+/** Builds the hardware specification for a row of the guide's BOM, with totals for `count` nodes or instances. */
+export function sizedRow(row: BillRow, sizes: LineSizes, count: Range<Value>): BillLineSpec {
   const {component, hostsEtcd, storageClass, source} = row;
   const role = row.role as Role;
   return withTotals({role, component, hostsEtcd, storageClass, basis: "guide", source}, sizes, count);
 }
 
+/** Builds a BOM line specification whose totals are the per-unit sizes multiplied by `count`. */
 export function withTotals(
-  row: Omit<BillLineSpec, keyof Sizing | "total">,
-  sizes: Sizing,
+  row: Omit<BillLineSpec, keyof LineSizes | "total">,
+  sizes: LineSizes,
   count: Range<Value>
 ): BillLineSpec {
-  const total = (what: string, unit: string, size: Range<Value>) =>
-    figure(`${row.component}: total ${what}`, unit, product, count, size);
-  const {role, component, hostsEtcd, storageClass, basis, source} = row;
+  const total = (resource: string, unit: string, size: Range<Value>) =>
+    figure(`${row.component}: total ${resource}`, unit, product, count, size);
   const vcpu = total("vCPU", "vCPU", sizes.vcpu);
-  const [memoryGiB, storageGB] = [total("memory", "GiB", sizes.memoryGiB), total("disk", "GB", sizes.storageGB)];
+  const memoryGiB = total("memory", "GiB", sizes.memoryGiB);
+  const storageGB = total("disk", "GB", sizes.storageGB);
+
+  const {role, component, hostsEtcd, storageClass, basis, source} = row;
   return {role, component, hostsEtcd, ...sizes, total: {vcpu, memoryGiB, storageGB}, storageClass, basis, source};
 }
 
-/** Nodes, or instances of a workload. */
+/** Returns the instance count of a BOM line, or its node count if it has no instances. */
 export const unitsOfLine = <V>(line: {
   nodes: Range<V>;
   instances?: V | undefined;
@@ -71,28 +83,30 @@ export const unitsOfLine = <V>(line: {
 }): Range<V> => line.instanceRange ?? (line.instances === undefined ? line.nodes : fixedRange(line.instances));
 
 /**
- * The lines of a bill that meet a condition: `role=etcd`, `region=us-east`, alternatives with "|", several joined with
- * "&"; `like=mc1-etcd` stands for all lines sized like that one.
+ * Returns the BOM lines that match a selector such as `role=etcd&region=us-east`. "|" separates alternative values, and
+ * `like=mc1-etcd` matches every line with the same role and sizes as that line.
  */
-export function filterBillLines(bill: readonly BillLine[], condition: string): BillLine[] {
-  const tests = condition.split("&").map((test) => {
-    const [key = "", values = ""] = test.split("=");
+export function filterBillLines(bill: readonly BillLine[], selector: string): BillLine[] {
+  const conditions = selector.split("&").map((condition) => {
+    const [key = "", values = ""] = condition.split("=");
     return {key, values: values.split("|").map(decodeURIComponent)};
   });
   return bill.filter((line) =>
-    tests.every(({key, values}) => (key === "like" ? isLike(bill, line, values) : values.includes(text(line, key))))
+    conditions.every(({key, values}) =>
+      key === "like" ? isSizedLikeAny(bill, line, values) : values.includes(getPropertyText(line, key))
+    )
   );
 }
 
-/** A condition that linesWhere reads; dots are escaped as well, since paths are split at them. */
-export function buildLineSelector(tests: Readonly<Record<string, string | readonly string[]>>): string {
-  const written = (value: string) => encodeURIComponent(value).replaceAll(".", "%2E");
-  return Object.entries(tests)
-    .map(([key, values]) => `${key}=${[values].flat().map(written).join("|")}`)
+/** Builds a selector for `filterBillLines()`. It also escapes dots, because explanation paths are split at dots. */
+export function buildLineSelector(conditions: Readonly<Record<string, string | readonly string[]>>): string {
+  const encode = (value: string) => encodeURIComponent(value).replaceAll(".", "%2E");
+  return Object.entries(conditions)
+    .map(([key, values]) => `${key}=${[values].flat().map(encode).join("|")}`)
     .join("&");
 }
 
-/** Lines with the same key are bought alike: same role, same sizes, wherever they stand. */
+/** Returns a key that is equal for BOM lines with the same role, component and sizes, regardless of their location. */
 export function sizeKey(line: BillLine): string {
   const {role, component, instances, nodes, vcpu, memoryGiB, storageGB, objectTB, iops, latencyMs} = line;
   const ranges = [nodes, vcpu, memoryGiB, storageGB, objectTB].map(
@@ -101,22 +115,23 @@ export function sizeKey(line: BillLine): string {
   return JSON.stringify([role, component, instances, ranges, iops, latencyMs]);
 }
 
-function isLike(bill: readonly BillLine[], line: BillLine, ids: readonly string[]): boolean {
-  const models = bill.filter(({id}) => ids.includes(id));
-  return models.some((model) => sizeKey(model) === sizeKey(line));
+function isSizedLikeAny(bill: readonly BillLine[], line: BillLine, ids: readonly string[]): boolean {
+  const referenceLines = bill.filter(({id}) => ids.includes(id));
+  return referenceLines.some((reference) => sizeKey(reference) === sizeKey(line));
 }
 
-function text(line: BillLine, key: string): string {
+function getPropertyText(line: BillLine, key: string): string {
   return String(Object.hasOwn(line, key) ? line[key as keyof BillLine] : "");
 }
 
-/** Something the reader of a plan must know; `field` is the input that would change it. */
+/** A warning or informational message about a plan. */
 export interface Notice {
   readonly level: "info" | "warning";
   readonly code: string;
   readonly message: string;
+  /** The scenario field that the user can change to resolve the notice. */
   readonly field?: FieldKey;
   readonly source?: string;
-  /** Why the plan cannot be built as it is asked for, and what it takes instead; only where that is so. */
+  /** The reason why the plan cannot be built as requested, and what it requires instead. It is absent otherwise. */
   readonly obstacle?: string;
 }

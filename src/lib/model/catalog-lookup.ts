@@ -1,9 +1,12 @@
+// Looks up catalog rows by ID and wraps their cells as model values.
+
 import type {RuleRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type Estimate, eachLevel} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
 import {fromTable, type SourcedRow, type Value} from "../engine/value.js";
 
+/** Returns the low, likely and high cells of the table row with the given ID as an estimate. */
 export function estimateIn<R extends SourcedRow & Estimate>(
   file: string,
   rows: readonly R[],
@@ -13,14 +16,20 @@ export function estimateIn<R extends SourcedRow & Estimate>(
   return eachLevel((level) => fromTable<SourcedRow & Estimate>(file, row, level));
 }
 
+/** Returns a parameter from data/layouts/constants.csv as an estimate. */
 export function layoutConstant(id: string, {layoutConstants}: Catalog): Estimate<Value> {
   return estimateIn("layouts/constants.csv", layoutConstants, id);
 }
 
-const indexOf = memoize((rows: readonly {readonly id: string}[]) => new Map(rows.map((row) => [row.id, row])));
+const indexRowsById = memoize((rows: readonly {readonly id: string}[]) => new Map(rows.map((row) => [row.id, row])));
 
+/**
+ * Returns the table row with the given ID.
+ *
+ * @throws Error that names `file` if there is no such row
+ */
 export function rowById<R extends {readonly id: string}>(rows: readonly R[], id: string, file: string): R {
-  const row = indexOf(rows).get(id) as R | undefined;
+  const row = indexRowsById(rows).get(id) as R | undefined;
   if (!row) throw new Error(`${file}: row ${id} is missing`);
   return row;
 }
@@ -29,6 +38,7 @@ export function ruleRow(catalog: Catalog, id: string): RuleRow {
   return rowById(catalog.rules, id, "rules.csv");
 }
 
+/** Returns a parameter from data/rules.csv as a model value. */
 export function ruleValue(catalog: Catalog, id: string): Value {
   return fromTable("rules.csv", ruleRow(catalog, id), "value");
 }

@@ -1,3 +1,5 @@
+// Builds user-facing messages and notices from the templates in data/text.
+
 import type {Catalog} from "../catalog/tables.js";
 import type {FieldKey} from "../scenario/fields.js";
 import {type MessageParams, renderMessage} from "../text/message-template.js";
@@ -5,26 +7,27 @@ import type {Notice} from "./bill.js";
 import {rowById} from "./catalog-lookup.js";
 
 /** Returns a message from data/text/messages with its placeholders filled in. */
-export function formatMessage(catalog: Pick<Catalog, "sentences">, id: string, fillings: MessageParams = {}): string {
-  return renderMessage(rowById(catalog.sentences, id, "text/messages").text, fillings);
+export function formatMessage(catalog: Pick<Catalog, "sentences">, id: string, params: MessageParams = {}): string {
+  return renderMessage(rowById(catalog.sentences, id, "text/messages").text, params);
 }
 
-/** A notice of data/text/notices.csv; `more` is what the table leaves open. */
+/** Builds a notice from its template in data/text/notices.csv. `overrides` replaces its level, field or source. */
 export function createNotice(
   {noticeTexts}: Pick<Catalog, "noticeTexts">,
   id: string,
-  fillings: MessageParams = {},
-  more: Partial<Pick<Notice, "level" | "field" | "source">> = {}
+  params: MessageParams = {},
+  overrides: Partial<Pick<Notice, "level" | "field" | "source">> = {}
 ): Notice {
   const row = rowById(noticeTexts, id, "text/notices.csv");
   const [code = id] = id.split("/");
-  const {level = row.level, field = row.field as FieldKey | "", source = row.source} = more;
+  const {level = row.level, field = row.field as FieldKey | "", source = row.source} = overrides;
+
   return {
     level,
     code,
-    message: renderMessage(row.text, fillings),
+    message: renderMessage(row.text, params),
     ...(field && {field}),
     ...(source && {source}),
-    ...(row.obstacle && {obstacle: renderMessage(row.obstacle, fillings)})
+    ...(row.obstacle && {obstacle: renderMessage(row.obstacle, params)})
   };
 }
