@@ -1,4 +1,4 @@
-/** Formats money in the display currency. Prices and plans are always in USD, and only what is shown is converted. */
+// Formats money in the display currency. Prices and plans are always in USD, and only displayed amounts are converted.
 
 import {formatCents, formatDecimal, formatNumber} from "./format.js";
 
@@ -24,14 +24,14 @@ export function displayCurrency({currency = {}}: {readonly currency?: Readonly<R
 /** Formats an amount that is already in the currency, in whole units: "€1,234" or "CHF 1,234". */
 export function formatAmount(amount: number, currency: Currency): string {
   const whole = Math.round(amount);
-  return `${whole < 0 ? "−" : ""}${prefixOf(currency)}${formatNumber(Math.abs(whole))}`;
+  return `${whole < 0 ? "−" : ""}${getCurrencyPrefix(currency)}${formatNumber(Math.abs(whole))}`;
 }
 
 /** Formats an amount that is already in the currency with decimals, two by default: "€4.26". */
-export function formatFractionalAmount(amount: number, currency: Currency, write = formatCents): string {
-  const digits = write(Math.abs(amount));
+export function formatFractionalAmount(amount: number, currency: Currency, formatDigits = formatCents): string {
+  const digits = formatDigits(Math.abs(amount));
   const isNegative = amount < 0 && /[1-9]/.test(digits);
-  return `${isNegative ? "−" : ""}${prefixOf(currency)}${digits}`;
+  return `${isNegative ? "−" : ""}${getCurrencyPrefix(currency)}${digits}`;
 }
 
 /** Converts USD to the currency and formats the result in whole units. */
@@ -44,10 +44,10 @@ export function convertAmounts(text: string, currency: Currency): string {
   if (currency.code === USD.code) return text;
   return text.replace(/\$(\d+(?:,\d{3})*)(?:\.(\d+))?/g, (_, whole: string, decimals = "") => {
     const usd = Number(`${whole.replaceAll(",", "")}.${decimals}`);
-    return prefixOf(currency) + formatDecimal(usd * currency.rate, decimals.length, decimals.length);
+    return getCurrencyPrefix(currency) + formatDecimal(usd * currency.rate, decimals.length, decimals.length);
   });
 }
 
-function prefixOf({code}: Currency): string {
+function getCurrencyPrefix({code}: Currency): string {
   return Object.hasOwn(symbols, code) ? (symbols[code] as string) : `${code}\u00a0`;
 }

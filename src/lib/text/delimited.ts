@@ -1,7 +1,5 @@
-/**
- * Splits CSV and similar text into rows, in memory proportional to the cells that hold something. CSV libraries build every
- * empty row and cell, so a 30 MB file of line breaks or commas would need gigabytes.
- */
+// Splits CSV and similar text into rows, using memory in proportion to the nonempty cells. CSV libraries build every
+// empty row and cell, so a 30 MB file of line breaks or commas would need gigabytes.
 
 /** A row with at least one nonempty cell. */
 export interface DelimitedRow {
@@ -15,7 +13,7 @@ export interface DelimitedRow {
 
 export interface DelimitedRows {
   readonly rows: readonly DelimitedRow[];
-  /** Set if the text has too many cells; `rows` is then empty. */
+  /** The error message if the text has too many cells. `rows` is then empty. */
   readonly problem?: string;
 }
 
@@ -26,7 +24,7 @@ const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
 const QUOTE = 34;
 
-/** Returns the nonempty rows of a text. It stops after `maxRows + 1` rows, so that the caller can tell that there are too many. */
+/** Returns the nonempty rows of a text. It stops after `maxRows + 1` rows, so the caller can detect an excess. */
 export function splitRows(text: string, separator: string, maxRows = Number.POSITIVE_INFINITY): DelimitedRows {
   const separatorCode = separator.charCodeAt(0);
   const rows: DelimitedRow[] = [];
@@ -37,12 +35,12 @@ export function splitRows(text: string, separator: string, maxRows = Number.POSI
 
   for (let start = 0; start <= text.length && rows.length <= maxRows; ) {
     const isQuoted = text.charCodeAt(start) === QUOTE;
-    const end = isQuoted ? quotedCellEnd(text, start) : plainCellEnd(text, start, separatorCode);
-    const cell = end === start ? "" : cellText(text, start, end, isQuoted);
+    const end = isQuoted ? findQuotedCellEnd(text, start) : findUnquotedCellEnd(text, start, separatorCode);
+    const cell = end === start ? "" : readCellText(text, start, end, isQuoted);
     width++;
 
     if (cell) {
-      if (storedCells + width > MAX_CELLS) return {rows: [], problem: tooManyCells(number)};
+      if (storedCells + width > MAX_CELLS) return {rows: [], problem: formatCellLimitError(number)};
       while (cells.length < width - 1) cells.push("");
       cells.push(cell);
     }
@@ -63,7 +61,7 @@ export function splitRows(text: string, separator: string, maxRows = Number.POSI
   return {rows};
 }
 
-function plainCellEnd(text: string, start: number, separatorCode: number): number {
+function findUnquotedCellEnd(text: string, start: number, separatorCode: number): number {
   for (let index = start; index < text.length; index++) {
     const code = text.charCodeAt(index);
     if (code === separatorCode || code === LINE_FEED || code === CARRIAGE_RETURN) return index;
@@ -72,19 +70,19 @@ function plainCellEnd(text: string, start: number, separatorCode: number): numbe
 }
 
 /** Returns the index after the closing quote. An unclosed quote runs to the end of the text. */
-function quotedCellEnd(text: string, start: number): number {
+function findQuotedCellEnd(text: string, start: number): number {
   let quote = text.indexOf('"', start + 1);
   while (quote >= 0 && text.charCodeAt(quote + 1) === QUOTE) quote = text.indexOf('"', quote + 2);
   return (quote < 0 ? text.length : quote) + 1;
 }
 
-function cellText(text: string, start: number, end: number, isQuoted: boolean): string {
+function readCellText(text: string, start: number, end: number, isQuoted: boolean): string {
   if (!isQuoted) return text.slice(start, end).trim();
   const unquoted = text.slice(start + 1, end - 1).replaceAll('""', '"');
   return unquoted.trim().replace(/\s+/g, (space) => (space.includes("\n") ? " " : space));
 }
 
-function tooManyCells(row: number): string {
+function formatCellLimitError(row: number): string {
   const limit = MAX_CELLS.toLocaleString("en-US");
   return `row ${row}: the table exceeds ${limit} cells. Delete unused columns and stray cells`;
 }

@@ -1,52 +1,53 @@
-/** Above this, six decimals more than fill the digits of a number. */
-const MOST_EXACT = 1e9;
+// Formats numbers, quantities, money, durations, lists and CSV for display and export, in US English.
+
+/** Above this magnitude, a number with six decimals exceeds the precision of a double. */
+const MAX_FAST_FORMAT_VALUE = 1e9;
 
 /**
- * A number as Intl writes it in en-US: "1,234.5". Its data takes Node as long to load as a plan takes to make, so it is
- * left to numbers that are too large, or none.
- *
- * @param least decimals that are written also where they are 0
- * @param most decimals to which it is rounded as it is written, halves away from zero
+ * Formats a number in the en-US style, such as "1,234.5", rounding halves away from zero. It uses `Intl` only for huge
+ * or non-finite numbers, because loading `Intl` in Node takes as long as computing a plan.
  */
-export function formatDecimal(value: number, least: number, most: number): string {
-  if (!(Math.abs(value) < MOST_EXACT))
-    return value.toLocaleString("en-US", {minimumFractionDigits: least, maximumFractionDigits: most});
+export function formatDecimal(value: number, minDecimals: number, maxDecimals: number): string {
+  if (!(Math.abs(value) < MAX_FAST_FORMAT_VALUE))
+    return value.toLocaleString("en-US", {minimumFractionDigits: minDecimals, maximumFractionDigits: maxDecimals});
+
   const [digits, power = 0] = String(Math.abs(value)).split("e");
-  const rounded = Math.round(Number(`${digits}e${Number(power) + most}`)) / 10 ** most;
-  const [whole = "", decimals = ""] = rounded.toFixed(most).split(".");
-  const kept = decimals.replace(/0+$/, "").padEnd(least, "0");
-  return `${value < 0 ? "-" : ""}${whole.replace(/\B(?=(\d{3})+$)/g, ",")}${kept && `.${kept}`}`;
+  const rounded = Math.round(Number(`${digits}e${Number(power) + maxDecimals}`)) / 10 ** maxDecimals;
+  const [whole = "", decimals = ""] = rounded.toFixed(maxDecimals).split(".");
+  const fraction = decimals.replace(/0+$/, "").padEnd(minDecimals, "0");
+  return `${value < 0 ? "-" : ""}${whole.replace(/\B(?=(\d{3})+$)/g, ",")}${fraction && `.${fraction}`}`;
 }
 
-const MOST_REMEMBERED = 5_000;
-const written = new Map<number, string>();
+const MAX_CACHED_NUMBERS = 5_000;
+const formattedNumbers = new Map<number, string>();
 
-/** Remembered, since pages write many again and again. */
+/** Formats a number with thousands separators and up to two decimals. Results are cached, because pages repeat many. */
 export function formatNumber(value: number): string {
-  const known = written.get(value);
-  if (known !== undefined) return known;
+  const cached = formattedNumbers.get(value);
+  if (cached !== undefined) return cached;
   const text = formatDecimal(value, 0, 2);
-  if (written.size >= MOST_REMEMBERED) written.clear();
-  written.set(value, text);
+  if (formattedNumbers.size >= MAX_CACHED_NUMBERS) formattedNumbers.clear();
+  formattedNumbers.set(value, text);
   return text;
 }
 
-let exact: Intl.NumberFormat | undefined; // made when it is first needed, as it loads the data of Intl
+let exactFormatter: Intl.NumberFormat | undefined; // Created on first use, because loading Intl is slow.
 
-/** A number with every digit that it has, as constants are shown, since others multiply by it: "0.002", "1,234.5". */
+/** Formats a number with up to ten decimals, for parameters whose exact value matters: "0.002" or "1,234.5". */
 export function formatExact(value: number): string {
-  exact ??= new Intl.NumberFormat("en-US", {maximumFractionDigits: 10});
-  return exact.format(value);
+  exactFormatter ??= new Intl.NumberFormat("en-US", {maximumFractionDigits: 10});
+  return exactFormatter.format(value);
 }
 
-/** A number with three digits, or all of a larger whole one: enough in a sentence, and beside a target. */
+/** Rounds to three significant digits, or to the nearest integer if the magnitude is 100 or more. */
 export function toThreeDigits(value: number): number {
   return Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));
 }
 
-/** A number for reading with three digits, or all of a larger whole one; as formatNumber() writes it where that has no more. */
+/** Formats a number with about three significant digits, keeping all integer digits: "0.33", "12.3" or "1,234". */
 export function formatShort(value: number): string {
-  return formatNumber(Math.abs(value) < 10 ? value : toThreeDigits(value)); // 0.3348 rounded twice would be 0.34
+  // Small numbers skip the first rounding, because rounding 0.3348 twice would give 0.34.
+  return formatNumber(Math.abs(value) < 10 ? value : toThreeDigits(value));
 }
 
 /** Formats a change with its sign, such as "+600" or "−4.5". Returns "" if it rounds to zero. */
@@ -55,37 +56,48 @@ export function formatDelta(change: number): string {
   return size === "0" ? "" : `${change > 0 ? "+" : "−"}${size}`;
 }
 
-/** "1 cluster", "300 clusters". */
+/** Formats a count with a plural noun, dropping the final "s" for a count of 1: "1 cluster" or "300 clusters". */
 export function formatCount(count: number, noun: string): string {
   return `${formatNumber(count)} ${count === 1 ? noun.replace(/s$/, "") : noun}`;
 }
 
-/** A ratio in per cent, with two digits below 10 %. */
+/** Formats a ratio as a whole percentage, or with two significant digits below 10%. */
 export function formatPercent(ratio: number): string {
   const percent = 100 * ratio;
   return `${formatNumber(Math.abs(percent) >= 10 ? Math.round(percent) : Number(percent.toPrecision(2)))}%`;
 }
 
-/** A value with its unit, in the singular for one: "1 cluster", "12 vCPU", "5 ms"; a ratio in per cent. */
-export function formatQuantity(value: number, unit: string, write = formatNumber): string {
-  if (!unit) return write(value);
+/** Formats a value with its unit, such as "1 cluster", "12 vCPU" or "$5.00/month". A ratio becomes a percentage. */
+export function formatQuantity(value: number, unit: string, formatValue = formatNumber): string {
+  if (!unit) return formatValue(value);
   if (unit === "ratio") return formatPercent(value);
   if (unit.startsWith("USD"))
-    return withDollarSign((isAmount(unit) ? formatPrice : formatUnitPrice)(value)) + unit.slice("USD".length);
-  if (unit.startsWith("%")) return `${write(value)}${unit}`;
-  return `${write(value)} ${value === 1 && /[a-z]{3,}s$/.test(unit) ? unit.slice(0, -1) : unit}`;
+    return withDollarSign((isTotalCostUnit(unit) ? formatPrice : formatUnitPrice)(value)) + unit.slice("USD".length);
+  if (unit.startsWith("%")) return `${formatValue(value)}${unit}`;
+  return `${formatValue(value)} ${value === 1 && /[a-z]{3,}s$/.test(unit) ? unit.slice(0, -1) : unit}`;
 }
 
-const SMALL = 0.1;
+const SMALL_VALUE_THRESHOLD = 0.1;
 
-/** A quantity in an explanation: what no formula gives has all its digits, and a small result is never 0. */
-export function formatExplained({value, unit, terms}: {value: number; unit: string; terms?: readonly unknown[]}) {
+/**
+ * Formats the value and unit of an explanation. Inputs keep all their digits, and small calculated values keep three
+ * significant digits so that they never appear as 0.
+ */
+export function formatExplained({
+  value,
+  unit,
+  terms
+}: {
+  value: number;
+  unit: string;
+  terms?: readonly unknown[];
+}): string {
   if (!terms) return formatQuantity(value, unit, formatExact);
-  const small = (value: number) => formatExact(Number(value.toPrecision(3)));
-  return formatQuantity(value, unit, Math.abs(value) < SMALL ? small : formatNumber);
+  const formatSmallValue = (value: number) => formatExact(Number(value.toPrecision(3)));
+  return formatQuantity(value, unit, Math.abs(value) < SMALL_VALUE_THRESHOLD ? formatSmallValue : formatNumber);
 }
 
-/** Minutes without their unit: whole ones from ten on. */
+/** Formats minutes without a unit, as a whole number from 10 up and with two significant digits below that. */
 export function formatMinutes(minutes: number): string {
   return formatNumber(minutes >= 10 ? Math.round(minutes) : Number(minutes.toPrecision(2)));
 }
@@ -104,25 +116,26 @@ function withDollarSign(amount: string): string {
   return amount.startsWith("-") ? `−$${amount.slice(1)}` : `$${amount}`;
 }
 
+/** Formats an amount with exactly two decimals and no currency symbol. */
 export function formatCents(usd: number): string {
   return formatDecimal(usd, 2, 2);
 }
 
-/** An amount without its unit: to the cent, or below a cent with as many as six decimals. */
+/** Formats a USD amount without a currency symbol, with two decimals, or up to six if it is less than a cent. */
 export function formatPrice(usd: number): string {
   return formatDecimal(usd, 2, Math.abs(usd) < 0.01 ? 6 : 2);
 }
 
-/** The price of a unit, such as an hour: to the cent, and with as many as six decimals, so that a product can be checked. */
+/** Formats a unit price without a currency symbol, with two to six decimals so that readers can verify a total. */
 export function formatUnitPrice(usd: number): string {
   return formatDecimal(usd, 2, 6);
 }
 
-function isAmount(unit: string): boolean {
+function isTotalCostUnit(unit: string): boolean {
   return ["USD", "USD/month", "USD/year"].includes(unit);
 }
 
-/** "37 min", "2.5 h", "12 h", "3.1 days". */
+/** Formats a duration in the most readable unit: "37 min", "2.5 h" or "3.1 days". */
 export function formatDuration(minutes: number): string {
   if (minutes < 1) return "less than 1 min";
   if (minutes < 90) return `${Math.round(minutes)} min`;
@@ -132,9 +145,9 @@ export function formatDuration(minutes: number): string {
   return `${formatNumber(Number(days.toFixed(days < 9.95 ? 1 : 0)))} days`;
 }
 
-/** "a, b and c". */
-export function formatList(words: readonly string[], joined = "and"): string {
-  return words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} ${joined} ${words.at(-1)}`;
+/** Joins items as an English list, such as "a, b and c". */
+export function formatList(items: readonly string[], conjunction = "and"): string {
+  return items.length < 2 ? items.join("") : `${items.slice(0, -1).join(", ")} ${conjunction} ${items.at(-1)}`;
 }
 
 /** Returns the display name of a scale tier, such as "Medium" or "XL". */
@@ -143,29 +156,30 @@ export function tierName(id: string): string {
 }
 
 /** Matches a text that starts with a product name or a CamelCase word such as MachineDeployment. */
-const names =
+const PROPER_NAME =
   /^(?:Argo|Azure|Cluster API|Flux|Google|Hetzner|Kubernetes|Metal3|Nutanix|Oracle|Prism|Prometheus|Proxmox|Rancher|Thanos|[A-Z][a-z]+[A-Z]\w*)\b/;
 
-/** A label as it stands inside a sentence: "Backups of etcd" as "backups of etcd"; names and abbreviations stay. */
+/** Lowercases the first letter of a label for use in a sentence, unless it starts with a product name or acronym. */
 export function lowerFirst(text: string): string {
-  return /^[A-Z][a-z]/.test(text) && !names.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text;
+  return /^[A-Z][a-z]/.test(text) && !PROPER_NAME.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text;
 }
 
-/** The sentences of a text, of which pages have the first as their title. */
-export const sentences = (text: string) => text.split(/(?<=[.?!]) +(?=[A-Z0-9"$]|etcd\b)/);
+export const sentences = (text: string): string[] => text.split(/(?<=[.?!]) +(?=[A-Z0-9"$]|etcd\b)/);
 
-export const upperFirst = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+export const upperFirst = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 export type Cell = string | number | boolean | null | undefined;
 
 export const BYTE_ORDER_MARK = "\ufeff";
 
-const FORMULA = /^[=+\-@\t\r\0]/;
+const SPREADSHEET_FORMULA_START = /^[=+\-@\t\r\0]/;
 
 /**
- * Writes CSV as spreadsheets read it: RFC 4180 with CRLF, a byte order mark, numbers with a decimal point. A text that
- * a spreadsheet would take for a formula gets a leading apostrophe; numbers never do, since -3 is data. Semicolons and
- * tabs are quoted too: where they part cells, "a;=1" would else put a formula in the next one.
+ * Formats rows as CSV for spreadsheets: RFC 4180 with CRLF line endings and a byte order mark.
+ *
+ * To prevent formula injection, a string that a spreadsheet would evaluate gets a leading apostrophe. Numbers such as
+ * -3 do not. Strings with semicolons or tabs are also quoted, because "a;=1" would otherwise put a formula in the next
+ * cell in locales that use those separators.
  */
 export function formatCsv(columns: readonly string[], rows: readonly Readonly<Record<string, Cell>>[]): string {
   const lines = [columns, ...rows.map((row) => columns.map((column) => row[column]))];
@@ -179,14 +193,15 @@ export function formatCsvLine(cells: readonly Cell[]): string {
 function formatCell(value: Cell): string {
   if (value === null || value === undefined) return "";
   if (typeof value !== "string") return String(value);
-  const text = FORMULA.test(value) ? `'${value}` : value;
+  const text = SPREADSHEET_FORMULA_START.test(value) ? `'${value}` : value;
   return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-/** With an empty line between; parts that have nothing are left out. */
-export const paragraphs = (...parts: readonly (string | false | undefined)[]) => parts.filter(Boolean).join("\n\n");
+/** Joins paragraphs with a blank line between them, skipping empty ones. */
+export const paragraphs = (...texts: readonly (string | false | undefined)[]): string =>
+  texts.filter(Boolean).join("\n\n");
 
-/** Lines up rows of text in columns, numbers to the right; the first row is the header. */
+/** Formats rows as plain text in aligned columns, with numbers right-aligned. The first row is the header. */
 export function textTable(rows: readonly (readonly string[])[]): string {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => (row[column] ?? "").length)));
   const line = (row: readonly string[]) => row.map((cell, column) => pad(cell, widths[column] ?? 0)).join("  ");
@@ -201,18 +216,19 @@ export function escapeMarkdown(text: string): string {
   return text.replace(/\s+/g, " ").replace(/[\\`*_{}[\]<>|#]/g, "\\$&");
 }
 
-const MOST_PROBLEMS = 10;
+const MAX_REPORTED_PROBLEMS = 10;
 
+/** Returns the first ten messages, followed by "and N more" if there are others. */
 export function firstTen(problems: readonly string[]): readonly string[] {
-  if (problems.length <= MOST_PROBLEMS) return problems;
-  return [...problems.slice(0, MOST_PROBLEMS), `and ${problems.length - MOST_PROBLEMS} more`];
+  if (problems.length <= MAX_REPORTED_PROBLEMS) return problems;
+  return [...problems.slice(0, MAX_REPORTED_PROBLEMS), `and ${problems.length - MAX_REPORTED_PROBLEMS} more`];
 }
 
-/** An id as a part of a path, which is split at dots: a region may be called eu.west. */
+/** Escapes an ID such as "eu.west" for use as one segment of a dot-separated explanation path. */
 export function escaped(id: string): string {
   return id.replaceAll("%", "%25").replaceAll(".", "%2E");
 }
 
-export function unescaped(part: string): string {
-  return part.includes("%") ? part.replaceAll("%2E", ".").replaceAll("%25", "%") : part;
+export function unescaped(segment: string): string {
+  return segment.includes("%") ? segment.replaceAll("%2E", ".").replaceAll("%25", "%") : segment;
 }

@@ -1,65 +1,76 @@
+// Renders the message templates in data/text, which support placeholders, plurals, lists and optional sections.
+
 import {formatList, formatNumber} from "./format.js";
 
-/** What stands in a place of a text: a number, a word or a list; `true` writes nothing, and says that something holds. */
+/** The value of a message placeholder. A boolean renders as nothing and only turns an optional section on or off. */
 export type Filling = string | number | boolean | readonly string[] | null | undefined;
+/** The values of a message's placeholders, by name. */
 export type MessageParams = Readonly<Record<string, Filling>>;
 
 /**
- * A text with its places filled. `{machines}` is a number, a word or a list, `{clusters cluster is|clusters are}` goes on
- * as fits one or several, and `{regions or}` is a list with "or". What is in brackets is there only where all its places
- * have content, which 0 is not: `[ in {region}]`. Of `[for {time}|for ever]` the first such part is there, and
- * of `[{nodes} nodes&{disks} disks]` all of them, as a list.
+ * Fills in the placeholders of a message template.
  *
- * @throws Error that names a place for which nothing is given
+ * - `{machines}` inserts a number, a string or a list. `{regions or}` joins a list with "or" instead of "and".
+ * - `{clusters cluster is|clusters are}` inserts the value, followed by the singular or plural text.
+ * - `[ in {region}]` appears only if none of its placeholders is missing, empty, `false` or 0.
+ * - `[for {time}|indefinitely]` renders the first alternative whose placeholders all have content.
+ * - `[{nodes} nodes&{disks} disks]` renders every item whose placeholders have content, as a list.
+ *
+ * @throws Error if a placeholder outside an optional section has no value
  */
-export function renderMessage(text: string, fillings: MessageParams): string {
-  return renderMessageParts(text, (name) => fillings[name])
-    .map((piece) => piece.text)
+export function renderMessage(template: string, params: MessageParams): string {
+  return renderMessageParts(template, (name) => params[name])
+    .map((segment) => segment.text)
     .join("");
 }
 
-/** A part of a filled text; `name` is that of the place which it fills. */
+/** A segment of a rendered message: either literal text or the value of one placeholder. */
 export interface Piece {
   readonly text: string;
+  /** The name of the placeholder. It is absent for literal text. */
   readonly name?: string;
 }
 
-export function renderMessageParts(text: string, fillingOf: (name: string) => Filling): Piece[] {
-  const isFilled = (part: string) => [...part.matchAll(places)].every(([, name = ""]) => hasContent(fillingOf(name)));
-  const known = text.replace(/\[([^\]]*)\]/g, (_, part: string) =>
-    part.includes("&")
-      ? formatList(part.split("&").filter(isFilled))
-      : (part.split(/\|(?![^{]*\})/).find(isFilled) ?? "")
+/** Renders a message template as a list of segments, so that the caller can style or link each placeholder's value. */
+export function renderMessageParts(template: string, getParam: (name: string) => Filling): Piece[] {
+  const hasAllParams = (section: string) =>
+    [...section.matchAll(ALL_PLACEHOLDERS)].every(([, name = ""]) => hasContent(getParam(name)));
+  const withSectionsResolved = template.replace(/\[([^\]]*)\]/g, (_, section: string) =>
+    section.includes("&")
+      ? formatList(section.split("&").filter(hasAllParams))
+      : (section.split(/\|(?![^{]*\})/).find(hasAllParams) ?? "")
   );
-  return known.split(/(\{[^}]*\})/).flatMap((part): Piece[] => {
-    const [, name, or, one, several] = place.exec(part) ?? [];
-    if (name === undefined) return part ? [{text: part}] : [];
-    const filling = fillingOf(name);
-    if (filling === undefined || filling === null)
-      throw new Error(`no value for the placeholder {${name}} in: ${text}`);
-    const isOne = filling === 1 || (typeof filling === "object" && filling.length === 1);
-    const next = isOne ? one : several;
-    return [{text: written(filling, or), name}, ...(next ? [{text: ` ${next}`}] : [])];
+
+  return withSectionsResolved.split(/(\{[^}]*\})/).flatMap((token): Piece[] => {
+    const [, name, conjunction, singular, plural] = PLACEHOLDER.exec(token) ?? [];
+    if (name === undefined) return token ? [{text: token}] : [];
+
+    const value = getParam(name);
+    if (value === undefined || value === null)
+      throw new Error(`no value for the placeholder {${name}} in: ${template}`);
+
+    const isSingular = value === 1 || (typeof value === "object" && value.length === 1);
+    const suffix = isSingular ? singular : plural;
+    return [{text: formatParam(value, conjunction), name}, ...(suffix ? [{text: ` ${suffix}`}] : [])];
   });
 }
 
-const place = /\{(\w+)(?: (or))?(?: ([^|{}]*)\|([^|{}]*))?\}/;
-const places = new RegExp(place, "g");
+const PLACEHOLDER = /\{(\w+)(?: (or))?(?: ([^|{}]*)\|([^|{}]*))?\}/;
+const ALL_PLACEHOLDERS = new RegExp(PLACEHOLDER, "g");
 
-const hasContent = (filling: Filling) => (typeof filling === "object" ? Boolean(filling?.length) : Boolean(filling));
+const hasContent = (value: Filling) => (typeof value === "object" ? Boolean(value?.length) : Boolean(value));
 
-function written(filling: NonNullable<Filling>, joined?: string): string {
-  if (typeof filling === "object") return listed(filling, joined);
-  if (typeof filling === "boolean") return "";
-  return typeof filling === "number" ? formatNumber(filling) : filling;
+function formatParam(value: NonNullable<Filling>, conjunction?: string): string {
+  if (typeof value === "object") return listed(value, conjunction);
+  if (typeof value === "boolean") return "";
+  return typeof value === "number" ? formatNumber(value) : value;
 }
 
-/** More names than these are counted. */
-const MOST_NAMED = 4;
+const MAX_LIST_ITEMS = 4;
 
-/** "a, b and c", or "a, b, c and 7 more". */
-export function listed(names: readonly string[], joined?: string): string {
-  if (names.length <= MOST_NAMED) return formatList(names, joined);
-  const named = names.slice(0, MOST_NAMED - 1);
-  return formatList([...named, `${formatNumber(names.length - named.length)} more`], joined);
+/** Formats names as "a, b and c". A list of more than four names is shortened to "a, b, c and 7 more". */
+export function listed(names: readonly string[], conjunction?: string): string {
+  if (names.length <= MAX_LIST_ITEMS) return formatList(names, conjunction);
+  const firstNames = names.slice(0, MAX_LIST_ITEMS - 1);
+  return formatList([...firstNames, `${formatNumber(names.length - firstNames.length)} more`], conjunction);
 }

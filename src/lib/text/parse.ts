@@ -1,13 +1,15 @@
-/** What a terminal or a page acts upon instead of showing it: control characters, and those that turn the direction. */
-const CONTROL = /[\p{Cc}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
+// Provides helpers for reading untrusted text: normalization, JSON, lists, option and name validation, and hashes.
+
+/** Matches control characters and text direction marks, which a terminal or browser acts on instead of displaying. */
+const CONTROL_CHARACTERS = /[\p{Cc}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
 
 export function hasControl(text: string): boolean {
-  return text.search(CONTROL) >= 0;
+  return text.search(CONTROL_CHARACTERS) >= 0;
 }
 
 /**
- * A text as a plain keyboard writes it: blanks, hyphens, apostrophes and full-width signs of all kinds become one kind, and
- * the marks that nobody sees, which come along from chats and web pages, are gone.
+ * Replaces Unicode spaces, dashes, apostrophes and full-width characters with their ASCII forms. It also trims the text
+ * and removes the invisible characters that come along when text is copied from chats and web pages.
  */
 export function plainText(text: string): string {
   return text
@@ -19,53 +21,55 @@ export function plainText(text: string): string {
     .trim();
 }
 
-export const errorMessage = (error: unknown) => (error instanceof Error ? error.message : String(error));
+export const errorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** A line with its control characters written out, such as \u{1b}: nothing of it can be anything but text. */
+/** Replaces control characters with escapes such as \u{1b}, so that the line is safe to print. */
 export function withoutControl(line: string): string {
-  return line.replace(CONTROL, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
+  return line.replace(CONTROL_CHARACTERS, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
 }
 
-/** What container logs and kubectl put before each line: a time, and the stream that it is of. */
-const LOGGED = /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[-+]\d\d:\d\d) (?:std(?:out|err) [FP] )?/gm;
+/** Matches the timestamp and stream name that container logs and kubectl put at the start of each line. */
+const LOG_LINE_PREFIX = /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[-+]\d\d:\d\d) (?:std(?:out|err) [FP] )?/gm;
 
 /**
- * The documents of JSON in a text that has other lines as well, such as notes, a report in words, or logs. A document
- * begins a line; one that does not end goes on to the end of the text. Each character is looked at once.
+ * Extracts the JSON documents from text that also contains prose or log lines, in linear time. A document must start at
+ * the beginning of a line. An unterminated document extends to the end of the text.
  */
-export function jsonInText(logged: string): string[] {
-  const text = logged.replace(LOGGED, "");
+export function jsonInText(input: string): string[] {
+  const text = input.replace(LOG_LINE_PREFIX, "");
   const documents: string[] = [];
-  const beginnings = /^[ \t]*(?=\{|\[\s*[{[\d\]])/gm;
-  for (let found = beginnings.exec(text); found; found = beginnings.exec(text)) {
-    const start = beginnings.lastIndex;
-    const {end} = bracketsAt(text, start);
+  const documentStart = /^[ \t]*(?=\{|\[\s*[{[\d\]])/gm;
+
+  for (let match = documentStart.exec(text); match; match = documentStart.exec(text)) {
+    const start = documentStart.lastIndex;
+    const {end} = scanBrackets(text, start);
     documents.push(text.slice(start, end));
-    beginnings.lastIndex = end;
+    documentStart.lastIndex = end;
   }
   return documents;
 }
 
-/** Where the first bracket from a place on closes, and how many are open at once until then. */
-function bracketsAt(text: string, start: number): {end: number; deepest: number} {
-  let [depth, deepest] = [0, 0];
-  for (let at = start; at < text.length; at++) {
-    const character = text[at];
-    if (character === '"') at = quoteAfter(text, at);
+/** Scans from `start` until the first bracket closes, and returns the index after it and the maximum nesting depth. */
+function scanBrackets(text: string, start: number): {end: number; deepest: number} {
+  let depth = 0;
+  let deepest = 0;
+  for (let index = start; index < text.length; index++) {
+    const character = text[index];
+    if (character === '"') index = findClosingQuote(text, index);
     else if (character === "{" || character === "[") deepest = Math.max(deepest, ++depth);
-    else if ((character === "}" || character === "]") && --depth === 0) return {end: at + 1, deepest};
+    else if ((character === "}" || character === "]") && --depth === 0) return {end: index + 1, deepest};
   }
   return {end: text.length, deepest};
 }
 
-function quoteAfter(text: string, start: number): number {
-  for (let at = start + 1; at < text.length; at++) {
-    if (text[at] === "\\") at++;
-    else if (text[at] === '"') return at;
+function findClosingQuote(text: string, start: number): number {
+  for (let index = start + 1; index < text.length; index++) {
+    if (text[index] === "\\") index++;
+    else if (text[index] === '"') return index;
   }
   return text.length;
 }
@@ -76,13 +80,13 @@ export const signedPattern = /^-?\d+(\.\d+)?$/;
 
 export const datePattern = /^\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?$/;
 
-/** Twelve hexadecimal digits that change with any byte of the texts, in whatever order they come. */
+/** Returns the first 12 hexadecimal digits of a SHA-256 hash of the texts. Their order does not affect the result. */
 export async function digest(texts: readonly string[]): Promise<string> {
   const bytes = await crypto.subtle.digest("SHA-256", new TextEncoder().encode([...texts].sort().join("\n")));
   return Array.from(new Uint8Array(bytes).slice(0, 6), (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-/** Eight hexadecimal digits that change with the text (FNV-1a), at once: for a text that a page has just been given. */
+/** Returns the FNV-1a hash of a text as eight hexadecimal digits. It is synchronous, unlike the Web Crypto API. */
 export function checksum(text: string): string {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
@@ -90,43 +94,49 @@ export function checksum(text: string): string {
 }
 
 /**
- * The parts of a list. Commas part them; where those stand within numbers alone, semicolons, new lines or tabs may do so.
- * A mark may stand behind the last part.
+ * Splits a comma-separated list into trimmed items, allowing a trailing separator. If commas occur only between digits,
+ * semicolons, line breaks or tabs take precedence as the separator.
  */
 export function splitList(text: string): string[] {
   const list = text.trim().replace(/[、，]/g, ",");
-  const hasOwnComma = /(?:^|\D),|,(?!\d)/.test(list);
-  const mark = hasOwnComma ? "," : ([";", "\n", "\t"].find((one) => list.includes(one)) ?? ",");
-  const parts = list.split(mark).map((part) => part.trim());
-  return parts.length > 1 && parts.at(-1) === "" ? parts.slice(0, -1) : parts;
+  const hasSeparatorComma = /(?:^|\D),|,(?!\d)/.test(list);
+  const separator = hasSeparatorComma ? "," : ([";", "\n", "\t"].find((candidate) => list.includes(candidate)) ?? ",");
+  const items = list.split(separator).map((item) => item.trim());
+  return items.length > 1 && items.at(-1) === "" ? items.slice(0, -1) : items;
 }
 
-/** Writes a list that `splitList` takes apart again, whatever marks its parts have beside commas. */
-export function joinList(parts: readonly string[]): string {
-  return parts.join(",") + (parts.some((part) => part.includes(";")) ? "," : "");
+/** Joins items with commas. If an item contains a semicolon, a trailing comma makes `splitList()` keep it whole. */
+export function joinList(items: readonly string[]): string {
+  return items.join(",") + (items.some((item) => item.includes(";")) ? "," : "");
 }
 
-/** The option that a text names in any letter case, by what a form calls it, or as a version; undefined where none is. */
+/**
+ * Finds the option that matches a text by ID, display label or version number, ignoring case. Returns `undefined` if no
+ * option matches.
+ */
 export function optionNamed<T extends string>(
   text: string,
   options: readonly T[],
-  words: Readonly<Record<string, string>> = {}
+  labels: Readonly<Record<string, string>> = {}
 ): T | undefined {
-  const named = plainWord(text);
+  const normalized = normalizeOptionName(text);
   return (
-    options.find((option) => plainWord(option) === named) ??
-    options.find((option) => plainWord(words[option] ?? option) === named) ??
+    options.find((option) => normalizeOptionName(option) === normalized) ??
+    options.find((option) => normalizeOptionName(labels[option] ?? option) === normalized) ??
     versionNamed(text, options)
   );
 }
 
-const plainWord = (text: string) =>
+const normalizeOptionName = (text: string) =>
   text
     .trim()
     .toLowerCase()
     .replace(/[\s_-]+/g, "-");
 
-/** The version that a text names as tools print it: 1.10, v1.10.4 and v1.10.4+k3s1 are v1.10 where only that is known. */
+/**
+ * Finds the known version that matches a text, or returns `undefined`. "1.10", "v1.10.4" and "v1.10.4+k3s1" all match
+ * v1.10 unless the exact patch version is known.
+ */
 export function versionNamed<T extends string>(text: string, known: readonly T[]): T | undefined {
   const [, minor, patch = ""] = VERSION.exec(text.trim()) ?? [];
   return known.find((version) => version === `v${minor}${patch}`) ?? known.find((version) => version === `v${minor}`);
@@ -134,6 +144,7 @@ export function versionNamed<T extends string>(text: string, known: readonly T[]
 
 const VERSION = /^v?(\d+\.\d+)(\.\d+)?(?:[-+][\w.+-]*)?$/i;
 
+/** Parses JSON, or returns `undefined` if the text is not valid JSON. */
 export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -142,57 +153,73 @@ export function tryParseJson(text: string): unknown {
   }
 }
 
-const DEEPEST = 100;
+const MAX_JSON_DEPTH = 100;
 
-/** @throws Error in words that follow the name of the file */
+/**
+ * Parses the JSON text of a file.
+ *
+ * @throws Error whose message is phrased to follow the file name, such as "is empty"
+ */
 export function parseJson(text: string): unknown {
   if (text.trim() === "") throw new Error("is empty");
-  if (bracketsAt(text, 0).deepest > DEEPEST) throw new Error(`exceeds the maximum JSON nesting depth of ${DEEPEST}`);
+  if (scanBrackets(text, 0).deepest > MAX_JSON_DEPTH)
+    throw new Error(`exceeds the maximum JSON nesting depth of ${MAX_JSON_DEPTH}`);
   return withErrorPrefix("is not valid JSON:", () => JSON.parse(text));
 }
 
-/** Puts a flag, a file or a place in front of what is wrong with it; nothing where the name is empty. */
-export function withErrorPrefix<Value>(name: string, read: () => Value): Value {
+/** Runs a function and prefixes the message of any error with a name, such as a flag or file, unless it is empty. */
+export function withErrorPrefix<Value>(name: string, run: () => Value): Value {
   try {
-    return read();
+    return run();
   } catch (error) {
     throw name ? new Error(`${name} ${errorMessage(error)}`) : error;
   }
 }
 
-export function valueOrThrow<Value>(read: {readonly value: Value} | {readonly problem: string}): Value {
-  if ("problem" in read) throw new Error(read.problem);
-  return read.value;
+/** Returns the value of a parse result, or throws its problem as an error. */
+export function valueOrThrow<Value>(result: {readonly value: Value} | {readonly problem: string}): Value {
+  if ("problem" in result) throw new Error(result.problem);
+  return result.value;
 }
 
-export function throwInvalidValue(takes: string, given: unknown): never {
-  throw new Error(`${takes}, got ${JSON.stringify(given)}`);
+/** Throws an error such as `must be a number, got "x"` from a requirement and the rejected value. */
+export function throwInvalidValue(requirement: string, value: unknown): never {
+  throw new Error(`${requirement}, got ${JSON.stringify(value)}`);
 }
 
-/** A value as a message names it: in JSON, and cut where it is long. */
-export function quoted(value: unknown, most = 60): string {
-  if (typeof value === "number") return String(value); // JSON has no NaN and no Infinity
-  const cut = (text: string) => (text.length > most ? `${text.slice(0, most - 3)}...` : text);
-  return typeof value === "string" ? JSON.stringify(cut(value)) : cut(JSON.stringify(value) ?? String(value));
+/** Formats a value as JSON for an error message, truncating it to `maxLength` characters. */
+export function quoted(value: unknown, maxLength = 60): string {
+  if (typeof value === "number") return String(value); // JSON cannot represent NaN or Infinity.
+  const truncate = (text: string) => (text.length > maxLength ? `${text.slice(0, maxLength - 3)}...` : text);
+  return typeof value === "string" ? JSON.stringify(truncate(value)) : truncate(JSON.stringify(value) ?? String(value));
 }
 
 export const MOST_NAME = 40;
 
-/** @param signs what parts the list that the name stands in, with blanks between */
-export function nameProblem(name: string, signs: string, most = MOST_NAME): string | undefined {
-  const isName =
-    name && name.length <= most && !hasControl(name) && !signs.split(" ").some((sign) => name.includes(sign));
-  const rule = `must have names of 1 to ${most} characters, without control characters or separators (${signs})`;
-  return isName ? undefined : `${rule}, got ${quoted(name)}`;
+/**
+ * Returns an error message if a name is empty, is too long, or contains a control character or a separator. Returns
+ * `undefined` for a valid name.
+ *
+ * @param separators The forbidden characters, separated by spaces.
+ */
+export function nameProblem(name: string, separators: string, maxLength = MOST_NAME): string | undefined {
+  const isValid =
+    name &&
+    name.length <= maxLength &&
+    !hasControl(name) &&
+    !separators.split(" ").some((separator) => name.includes(separator));
+  const rule = `must have names of 1 to ${maxLength} characters, without control characters or separators (${separators})`;
+  return isValid ? undefined : `${rule}, got ${quoted(name)}`;
 }
 
+/** Returns an error message for the first duplicate name, or `undefined` if all names are unique. */
 export function repeatedName(names: readonly string[]): string | undefined {
   const repeated = names.find((name, index) => names.indexOf(name) < index);
   return repeated === undefined ? undefined : `must have unique names, got ${JSON.stringify(repeated)} twice`;
 }
 
-/** A name of at most so many characters that is not taken: "edge", or else "edge (2)". */
-export function freeName(name: string, taken: readonly string[], most: number, number = 1): string {
-  const next = number > 1 ? `${name.slice(0, most - 5)} (${number})` : name.slice(0, most).trim();
-  return taken.includes(next) ? freeName(name, taken, most, number + 1) : next;
+/** Returns a name that fits `maxLength` and is not taken, adding a suffix as in "edge (2)" if necessary. */
+export function freeName(name: string, taken: readonly string[], maxLength: number, number = 1): string {
+  const candidate = number > 1 ? `${name.slice(0, maxLength - 5)} (${number})` : name.slice(0, maxLength).trim();
+  return taken.includes(candidate) ? freeName(name, taken, maxLength, number + 1) : candidate;
 }

@@ -1,8 +1,8 @@
 // Rewrites the series selectors of PromQL queries.
 
 /**
- * Matches only the management cluster's own series. The agent in each workload cluster adds the label `cluster` to every
- * series that it forwards, and an empty value matches series without the label.
+ * Matches only the management cluster's own series. The agent in each workload cluster adds the label `cluster` to
+ * every series that it forwards, and an empty value matches series without the label.
  */
 export const LOCAL_SERIES_MATCHER = 'cluster=""';
 

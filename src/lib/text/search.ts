@@ -1,80 +1,113 @@
+// Implements the site search: a small BM25 index with stemming and synonyms.
+
 import {descending, mean, rollup, sum} from "d3-array";
 
+/** A document in the search index. */
 export interface Findable {
   readonly title: string;
-  /** What a result shows below its title. */
+  /** The summary that a search result shows below the title. */
   readonly note: string;
-  /** What else it is found by. */
+  /** Additional text that is indexed but not displayed. */
   readonly text: string;
-  /** How likely it is to be what somebody wants, beside others that have the same words; 1 is usual. */
+  /** The multiplier for the document's score. A typical document has a weight of 1. */
   readonly weight: number;
 }
 
-/** Groups of words and phrases that mean the same, and words that mean nothing in a question. */
+/** The synonym groups and stop words that the search uses. */
 export interface Vocabulary {
   readonly synonyms: readonly (readonly string[])[];
   readonly ignored: readonly string[];
 }
 
-/** A word without its endings, so that "upgrades", "upgraded" and "upgrading" are one. */
-const stemOf = (word: string) =>
+/** Removes a word's suffixes, so that "upgrades", "upgraded" and "upgrading" have the same stem. */
+const stemWord = (word: string) =>
   word
     .replace(/(?<=...)ies$/, "y")
     .replace(/(?<=.[^su])s$/, "")
     .replace(/(?<=...)(?:ing|ed|ment|ure|ion)$/, "")
     .replace(/(?<=...)e$|(?<=([bgmnprt]))\1$/, "");
 
-const stemsOf = (text: string) => (text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []).map(stemOf);
+const splitIntoStems = (text: string) => (text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []).map(stemWord);
 
-/** What a word counts in a title, a note and the rest; and the constants of BM25, by which further ones count ever less. */
-const [TITLE, NOTE, TEXT, K1, B] = [3, 1.5, 1, 1.2, 0.5];
-/** What the very word counts, beside its meaning that its synonyms have as well. */
-const EXACT = 0.3;
+const TITLE_WEIGHT = 3;
+const NOTE_WEIGHT = 1.5;
+const TEXT_WEIGHT = 1;
+/** The BM25 parameter k1 controls how quickly repeated occurrences of a term stop raising the score. */
+const BM25_K1 = 1.2;
+/** The BM25 parameter b controls how strongly long documents are penalized. */
+const BM25_B = 0.5;
+/** A word with synonyms scores fully for its synonym group, and this much more if the word itself matches. */
+const EXACT_WORD_WEIGHT = 0.3;
 /** The score multiplier for an entry whose title is exactly the query. */
-const TITLE_MATCH = 2;
-/** What fits less than this share of the best is left out. */
-const LEAST = 0.4;
+const TITLE_MATCH_BOOST = 2;
+/** Results that score no more than this fraction of the best result are dropped. */
+const MIN_RELATIVE_SCORE = 0.4;
 
-/** A search that ranks by BM25 and needs only some of the words of a question. The last word may be the start of one. */
-export function searchOf<T extends Findable>(all: readonly T[], {synonyms, ignored}: Vocabulary) {
-  const skipped = new Set(ignored.map(stemOf));
-  const meanings = synonyms.map((same) => same.map((phrase) => ` ${stemsOf(phrase).join(" ")} `));
-  const termsOf = (text: string) => {
-    const stems = stemsOf(text);
+/**
+ * Indexes documents and returns a function that searches them, best match first by BM25. A result needs to match only
+ * some words of the query, and the last word may be a prefix.
+ */
+export function searchOf<T extends Findable>(
+  documents: readonly T[],
+  {synonyms, ignored}: Vocabulary
+): (query: string) => T[] {
+  const stopWords = new Set(ignored.map(stemWord));
+  const synonymGroups = synonyms.map((group) => group.map((phrase) => ` ${splitIntoStems(phrase).join(" ")} `));
+
+  /** Returns the stems of a text, plus a term such as "#3" for each synonym group that the text mentions. */
+  const extractTerms = (text: string) => {
+    const stems = splitIntoStems(text);
     const line = ` ${stems.join(" ")} `;
-    const meant = meanings.flatMap((same, index) => (same.some((phrase) => line.includes(phrase)) ? `#${index}` : []));
-    return [...stems.filter((stem) => !skipped.has(stem)), ...meant];
+    const synonymTerms = synonymGroups.flatMap((group, index) =>
+      group.some((phrase) => line.includes(phrase)) ? `#${index}` : []
+    );
+    return [...stems.filter((stem) => !stopWords.has(stem)), ...synonymTerms];
   };
-  const weighed = (text: string, weight: number) => termsOf(text).map((term) => ({term, weight}));
-  const indexed = all.map((entry) => {
-    const terms = [...weighed(entry.title, TITLE), ...weighed(entry.note, NOTE), ...weighed(entry.text, TEXT)];
+  const weighTerms = (text: string, weight: number) => extractTerms(text).map((term) => ({term, weight}));
+
+  const indexed = documents.map((entry) => {
+    const terms = [
+      ...weighTerms(entry.title, TITLE_WEIGHT),
+      ...weighTerms(entry.note, NOTE_WEIGHT),
+      ...weighTerms(entry.text, TEXT_WEIGHT)
+    ];
     const counts = rollup(
       terms,
-      (same) => sum(same, ({weight}) => weight),
+      (occurrences) => sum(occurrences, ({weight}) => weight),
       ({term}) => term
     );
-    return {entry, counts, length: terms.length, title: stemsOf(entry.title).join(" ")};
+    return {entry, counts, length: terms.length, title: splitIntoStems(entry.title).join(" ")};
   });
-  const usual = mean(indexed, ({length}) => length) ?? 1;
-  const known = [...new Set(indexed.flatMap(({counts}) => [...counts.keys()]))];
+  const averageLength = mean(indexed, ({length}) => length) ?? 1;
+  const indexedTerms = [...new Set(indexed.flatMap(({counts}) => [...counts.keys()]))];
 
   return (query: string): T[] => {
-    const phrase = stemsOf(query).join(" ");
-    const last = stemsOf(query).at(-1);
-    const asked = [...new Set(termsOf(query))].map((term) => {
-      const terms = term === last && !known.includes(term) ? known.filter((one) => one.startsWith(term)) : [term];
-      const counts = indexed.map(({counts}) => sum(terms, (one) => counts.get(one)));
-      const share = meanings.some((same) => same.includes(` ${term} `)) ? EXACT : 1;
-      return {counts, rarity: share * Math.log(1 + all.length / (1 + counts.filter(Boolean).length))};
+    const phrase = splitIntoStems(query).join(" ");
+    const lastStem = splitIntoStems(query).at(-1);
+
+    // Find each query term's frequency in every document, and its inverse document frequency (IDF).
+    const queryTerms = [...new Set(extractTerms(query))].map((term) => {
+      const isPrefix = term === lastStem && !indexedTerms.includes(term);
+      const matches = isPrefix ? indexedTerms.filter((candidate) => candidate.startsWith(term)) : [term];
+      const frequencies = indexed.map(({counts}) => sum(matches, (match) => counts.get(match)));
+      const weight = synonymGroups.some((group) => group.includes(` ${term} `)) ? EXACT_WORD_WEIGHT : 1;
+      return {frequencies, idf: weight * Math.log(1 + documents.length / (1 + frequencies.filter(Boolean).length))};
     });
-    const scored = indexed.map(({entry, length, title}, index) => {
-      const slack = K1 * (1 - B + (B * length) / usual);
-      const fit = sum(asked, ({counts: {[index]: count = 0}, rarity}) => (rarity * count) / (count + slack));
-      const covered = sum(asked, ({counts, rarity}) => (counts[index] ? rarity : 0));
-      const boost = title === phrase ? TITLE_MATCH : 1;
-      return {entry, score: boost * entry.weight * fit * Math.sqrt(covered)};
+
+    // Score each document, favoring those that cover more of the query.
+    const results = indexed.map(({entry, length, title}, index) => {
+      const saturation = BM25_K1 * (1 - BM25_B + (BM25_B * length) / averageLength);
+      const bm25 = sum(queryTerms, ({frequencies, idf}) => {
+        const frequency = frequencies[index] ?? 0;
+        return (idf * frequency) / (frequency + saturation);
+      });
+      const coverage = sum(queryTerms, ({frequencies, idf}) => (frequencies[index] ? idf : 0));
+      const boost = title === phrase ? TITLE_MATCH_BOOST : 1;
+      return {entry, score: boost * entry.weight * bm25 * Math.sqrt(coverage)};
     });
-    const best = scored.sort((a, b) => descending(a.score, b.score))[0]?.score ?? 0;
-    return scored.filter(({score}) => score > LEAST * best).map(({entry}) => entry);
+
+    results.sort((a, b) => descending(a.score, b.score));
+    const bestScore = results[0]?.score ?? 0;
+    return results.filter(({score}) => score > MIN_RELATIVE_SCORE * bestScore).map(({entry}) => entry);
   };
 }

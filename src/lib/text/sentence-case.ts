@@ -1,4 +1,4 @@
-/** Capitalizes text fragments for use at the start of a sentence or label. */
+// Capitalizes text fragments for use at the start of a sentence or label.
 
 import {upperFirst} from "./format.js";
 

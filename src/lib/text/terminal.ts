@@ -1,4 +1,4 @@
-/** Lays out prose and tables for a terminal that is 100 columns wide. */
+// Lays out prose and tables for a terminal that is 100 columns wide.
 
 import {max, maxIndex, sum} from "d3-array";
 
@@ -13,11 +13,11 @@ const READABLE_WIDTH = 24;
 /** A line can break at any space except the one between a number and its unit. */
 const WORD_BREAK = /\n|(?<!\d) | (?!(?:[GMT]i?B|vCPU|ms)\b)/;
 
-/** East Asian characters and emoji, which occupy two columns. */
+/** Matches East Asian characters and emoji, which occupy two columns. */
 const WIDE =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60\u{1f300}-\u{1faff}\u{20000}-\u{3fffd}]/gu;
 
-/** A number with an optional sign, currency and unit, or a dash for a missing number. */
+/** Matches a number with an optional sign, currency and unit, or a dash for a missing number. */
 const NUMBER = /^(?:[+−-]?(?:\p{Sc}|\p{L}+\u00a0)?\d[\d,.]*(?:%| [A-Za-z/]+)?|–)$/u;
 
 /** Returns the number of terminal columns that a line occupies. */
@@ -91,7 +91,7 @@ export function formatTable(headings: readonly string[], rows: readonly TableRow
   return [formatRow(headings, true), ...lines].join("\n");
 }
 
-interface Column {
+interface TerminalColumn {
   readonly heading: string;
   readonly cells: readonly string[];
   readonly isNumeric: boolean;
@@ -101,21 +101,21 @@ interface Column {
  * Returns column widths that fit the terminal. Each step narrows the widest columns first: it wraps long text, then
  * headings, then the remaining text, and splits words only as a last resort.
  */
-function fitColumns(columns: readonly Column[]): number[] {
-  const longestLine = (texts: readonly string[]) => longestPart(texts, /\n/);
-  const longestWord = (texts: readonly string[]) => longestPart(texts, WORD_BREAK);
-  const narrowest = ({heading, cells, isNumeric}: Column) =>
+function fitColumns(columns: readonly TerminalColumn[]): number[] {
+  const longestLine = (texts: readonly string[]) => measureLongestSegment(texts, /\n/);
+  const longestWord = (texts: readonly string[]) => measureLongestSegment(texts, WORD_BREAK);
+  const narrowest = ({heading, cells, isNumeric}: TerminalColumn) =>
     Math.max(longestWord([heading]), isNumeric ? longestLine(cells) : longestWord(cells));
-  const wrapHeading = (column: Column) =>
+  const wrapHeading = (column: TerminalColumn) =>
     Math.max(narrowest(column), Math.min(READABLE_WIDTH, longestLine(column.cells)));
-  const wrapLongText = (column: Column) => Math.max(wrapHeading(column), longestLine([column.heading]));
+  const wrapLongText = (column: TerminalColumn) => Math.max(wrapHeading(column), longestLine([column.heading]));
   const splitWords = () => 2;
 
   const widths = columns.map(({heading, cells}) => longestLine([heading, ...cells]));
   const available = TERMINAL_WIDTH - COLUMN_GAP.length * (columns.length - 1);
 
-  for (const minimumOf of [wrapLongText, wrapHeading, narrowest, splitWords]) {
-    const minimums = columns.map(minimumOf);
+  for (const getMinimumWidth of [wrapLongText, wrapHeading, narrowest, splitWords]) {
+    const minimums = columns.map(getMinimumWidth);
     while (sum(widths) > available) {
       const widest = maxIndex(widths, (width, index) => (width > (minimums[index] ?? 0) ? width : undefined));
       if (widest < 0) break;
@@ -125,9 +125,9 @@ function fitColumns(columns: readonly Column[]): number[] {
   return widths;
 }
 
-function longestPart(texts: readonly string[], separator: RegExp): number {
-  const parts = texts.flatMap((text) => text.split(separator));
-  return max(parts, displayWidth) ?? 0;
+function measureLongestSegment(texts: readonly string[], separator: RegExp): number {
+  const segments = texts.flatMap((text) => text.split(separator));
+  return max(segments, displayWidth) ?? 0;
 }
 
 /** Breaks text into lines at spaces. A word that is longer than a line is split. */

@@ -1,4 +1,9 @@
-/** A text in which no line ends inside a date, "August 1, 2027", after a sign, or at the hyphen of a name, "us-west". Flags stay. */
+// Prevents awkward line breaks in text that a browser wraps.
+
+/**
+ * Inserts nonbreaking spaces and hyphens into dates ("August 1, 2027"), signed numbers and hyphenated names
+ * ("us-west"). Command-line flags are left unchanged.
+ */
 export function unbroken(text: string): string {
   return text
     .replace(/\b[A-Z][a-z]+ (?:\d\d?, )?2\d{3}\b/g, (date) => date.replaceAll(" ", "\u00a0"))
