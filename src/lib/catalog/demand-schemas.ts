@@ -1,3 +1,5 @@
+// Defines the row schemas of the tables that drive the demand model and its scaling limits.
+
 import {z} from "zod";
 import {
   date,
@@ -14,7 +16,7 @@ import {
 } from "./read-table.js";
 import {hostedFlavours, limitClasses, managers, perUnits, providers, tenantIds} from "./vocabulary.js";
 
-/** Objects the API server stores, and their size in etcd; those with a provider exist with that one alone. */
+/** Validates a Kubernetes object type with its count and size in etcd. A row with a provider applies only to it. */
 export const objectKindRow = sourcedRow({
   type: text,
   provider: oneOf(providers).nullable().default(null),
@@ -26,8 +28,8 @@ export const objectKindRow = sourcedRow({
 });
 
 /**
- * What a tier writes: bytes a second for each node with logs, or for each sample; `times` the mean at its busiest, in writes
- * of `kBPerWrite` that may take `writeMs` (p99).
+ * Validates the disk write load of a tier. `bytes` is the volume per sample, per write, or per second for each node
+ * that sends logs. Peak load is `times` the mean, in writes of `kBPerWrite` with a p99 latency of at most `writeMs`.
  */
 export const diskWritesRow = sourcedRow({
   label: text,
@@ -40,14 +42,14 @@ export const diskWritesRow = sourcedRow({
   why: text
 });
 
-/** A type that a provider's manager keeps in memory beside its own kinds; without a provider, every one does. */
+/** Validates a type that a provider's controller caches besides its own. A row without a provider applies to all. */
 export const cachedKindRow = sourcedRow({
   type: text,
   provider: oneOf(providers).nullable().default(null),
   why: note
 });
 
-/** Time series that kube-state-metrics exposes for one object, with the conditions they count. */
+/** Validates the number of series that kube-state-metrics exposes per object, and the conditions that they cover. */
 export const seriesRow = sourcedRow({
   type: text,
   per: oneOf(perUnits),
@@ -57,9 +59,9 @@ export const seriesRow = sourcedRow({
 });
 
 /**
- * A constant of the demand model with its range. It was measured over `measuredFrom` to `measuredTo` of
- * `measuredUnit`; beyond, a figure built on it is extrapolated. `fittedTo` names the measured figures, by their ids in
- * the comparison, that its value or one of its bounds was taken from.
+ * Validates an uncertain model parameter with low, likely and high values. It was measured from `measuredFrom` to
+ * `measuredTo` (in `measuredUnit`), and results outside that range are extrapolated. `fittedTo` lists the IDs of the
+ * measurements from which its value or bounds were derived.
  */
 export const constantRow = sourcedRow({
   provider,
@@ -78,20 +80,21 @@ export const constantRow = sourcedRow({
   why: note
 });
 
-/** Where it depends on the workers of a cluster there is a row for each size, the smallest first. */
+/** Validates the footprint of a hosted control plane. If it varies with worker count, rows go from small to large. */
 export const hostedRow = sourcedRow({
   flavour: oneOf(hostedFlavours),
   label: text,
-  /** The most workers of a cluster of this size; empty where there is no larger one. */
+  /** The maximum worker count for this size. It is empty for the largest size. */
   workersTo: orNull(wholeNumber),
   pods: wholeNumber,
-  /** Pods with a network interface of their own, where the cloud gives each one. */
+  /** The number of pods that need their own cloud network interface. */
   routers: wholeNumber,
-  /** Load balancers of each; 0 where those of a management cluster share one. */
+  /** The number of load balancers per control plane, or 0 if the control planes share one. */
   balancers: wholeNumber,
   volumes: wholeNumber,
-  /** What of its pods stands twice while its version changes, and how many control planes their operator works on. */
+  /** The percentage of the control plane's pods that run twice during an upgrade. */
   surgePercent: quantity,
+  /** The number of control planes that the operator upgrades concurrently. */
   atOnce: wholeNumber,
   coresLow: quantity,
   cores: quantity,
@@ -105,8 +108,8 @@ export const hostedRow = sourcedRow({
 });
 
 /**
- * What else a hub stores: the mean size of an object, definitions, watches for each workload cluster, and how often an
- * object or something for each cluster is written. CPU and memory stand at the component of the same id.
+ * Validates the API load of another operator on the management cluster, such as Argo CD: mean object size, CRD count,
+ * watches per workload cluster and write rates. Its CPU and memory are in the platform component with the same ID.
  */
 export const tenantRow = sourcedRow({
   id: oneOf(tenantIds),
@@ -120,14 +123,14 @@ export const tenantRow = sourcedRow({
 });
 
 /**
- * The most objects of a kind that one cluster had in a published measurement: of a tenant, or of the types of which each
- * machine has one. All of them may be used where a whole hub ran or its maker supports as many; a share of what an API
- * server held alone is kept free.
+ * Validates the largest published count of one object type in a single cluster. If `whole` is set, a complete
+ * management cluster ran at that count or the vendor supports it, so a plan may use all of it. Otherwise only an API
+ * server was tested, and a plan keeps a share in reserve.
  */
 export const largestRunRow = sourcedRow({
   id: oneOf(["machine", ...tenantIds]),
   label: text,
-  /** As an API server names it in its metrics. */
+  /** The resource name as it appears in API server metrics. */
   resource: text,
   objects: wholeNumber,
   by: text,
@@ -138,21 +141,21 @@ export const largestRunRow = sourcedRow({
   why: text
 });
 
-/** What a component can carry; `mend` says what takes it away: more management clusters, flags, or nothing. */
+/** Validates a scaling limit. `mend` gives the remedy: more management clusters, different flags, or none. */
 export const limitRow = sourcedRow({
   provider,
   label: text,
-  /** What is counted, behind its number; {of} stands for the type or the manager. */
+  /** The noun that follows the limit's number. The placeholder {of} stands for the resource type or controller. */
   noun: text,
-  /** Who says so, behind the number. */
+  /** The attribution that follows the limit's number in messages. */
   by: text,
-  /** How one says what is used of it, with places for {demand}, {capacity} and {of}. */
+  /** The message template for the limit's utilization, with the placeholders {demand}, {capacity} and {of}. */
   sentence: text,
   value: quantity,
   unit: text,
   class: oneOf(limitClasses),
   mend: oneOf(["clusters", "flags", "nothing"]),
-  /** The field of the scenario that would change it; a test holds that there is one. */
+  /** The scenario field that affects the limit. A test checks that the field exists. */
   field: text,
   date,
   reviewBy: date,
@@ -166,7 +169,7 @@ export const reconcilerRow = sourcedRow({
   flag: text
 });
 
-/** The head of data/workload/figures.yaml says how terms are written; a limit's demand and capacity are terms too. */
+/** Validates a formula of the workload cluster model. The header of data/workload/figures.yaml explains the syntax. */
 export const workloadFigureRow = z.strictObject({
   id: text,
   field: text.optional(),
@@ -175,6 +178,7 @@ export const workloadFigureRow = z.strictObject({
   formula: text
 });
 
+/** Validates a workload cluster limit. `demand` and `capacity` use the operand syntax of data/workload/figures.yaml. */
 export const workloadLimitRow = z.strictObject({
   id: text,
   label: text,

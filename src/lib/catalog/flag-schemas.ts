@@ -1,3 +1,5 @@
+// Defines the row schemas of the tables from which Headroom generates and checks flags, manifests and install scripts.
+
 import {z} from "zod";
 import {configComponents} from "./flags.js";
 import {
@@ -18,8 +20,8 @@ import {
 import {capiComponents, platformIds, providers} from "./vocabulary.js";
 
 /**
- * A flag or field over a span of versions: from `since` on, without `removed`. A flag that went and came back has a
- * row for each span. `default` is empty where there is none, and where capi/flag-defaults.csv has it.
+ * Validates a flag or field that exists from version `since` up to, but not including, `removed`. A reintroduced flag
+ * has one row per version range. `default` is empty if there is none, or if capi/flag-defaults.csv defines it.
  */
 export const flagRow = notedRow({
   component: oneOf(configComponents),
@@ -39,7 +41,7 @@ export const changedDefaultRow = sourcedRow({
   default: text
 });
 
-/** A name that a guide uses and that is wrong: everywhere, or only where the version lacks or deprecates it. */
+/** Validates an incorrect name from a guide. It is wrong always, or only in versions that lack or deprecate it. */
 export const wrongFlagRow = sourcedRow({
   component: oneOf(configComponents),
   what: oneOf(["flag", "service-account"]),
@@ -51,7 +53,7 @@ export const wrongFlagRow = sourcedRow({
   correction: note
 });
 
-/** A feature gate or an admission plugin over a span of versions: from `since` on, without `removed`. */
+/** Validates a feature gate or admission plugin that was added in version `since` and dropped in `removed`. */
 export const featureGateRow = sourcedRow({
   component: oneOf(configComponents),
   name: text,
@@ -59,19 +61,19 @@ export const featureGateRow = sourcedRow({
   removed: orNull(version)
 });
 
-/** A word by which programs, images, labels of providers or keys name a component. */
+/** Validates an alias that identifies a component in program names, images, provider labels or configuration keys. */
 export const componentNameRow = z.strictObject({id: text, component: oneOf(configComponents)});
 
-/** The first versions whose flags were read. Earlier ones may have the same flags, or others. */
+/** Validates the oldest version whose flags are cataloged. The flags of earlier versions are unknown. */
 export const oldestVersionRow = sourcedRow({
   components: someOf(configComponents),
   version
 });
 
 /**
- * What a flag takes beside its type: bounds, of durations in seconds, or the values that there are. `above` names another
- * flag of the program that it has to exceed, as --other, 1.2*--other, or =--other where both may be equal; `unless` a
- * feature gate that lifts the bounds, such as EKS=false.
+ * Validates the allowed values of a flag, as bounds (in seconds for durations) or as a list. `above` names a flag that
+ * it must exceed, written as --other, 1.2*--other, or =--other if they may be equal. `unless` names a feature gate that
+ * lifts the bounds, such as EKS=false.
  */
 export const flagRangeRow = sourcedRow({
   components: someOf(configComponents),
@@ -86,7 +88,7 @@ export const flagRangeRow = sourcedRow({
   why: text
 });
 
-/** A minor version of etcd or Kubernetes; Kubernetes with the etcd that kubeadm installs. */
+/** Validates a minor version of a configured component. Kubernetes rows name the etcd version that kubeadm installs. */
 export const configVersionRow = notedRow({
   component: oneOf(["etcd", "kubernetes", "thanos", "kube-state-metrics"]),
   version,
@@ -96,8 +98,8 @@ export const configVersionRow = notedRow({
 });
 
 /**
- * How a manager is shipped, over a span of minor versions. `metricsPort` is the name of a port, or its number where
- * the pod does not declare it; `singletons` names further objects of its manifests that must exist once.
+ * Validates how a controller manager is deployed in a range of minor versions. `metricsPort` is a port name, or a
+ * number if the pod does not declare the port. `singletons` lists other objects that must exist only once.
  */
 export const managerRow = notedRow({
   component: oneOf(capiComponents),
@@ -109,13 +111,13 @@ export const managerRow = notedRow({
   containerIndex: wholeNumber,
   serviceAccount: text,
   lease: text,
-  /** Of what comes with it and works on the same machines, as namespace/name. */
+  /** The leases, as namespace/name, of companion controllers that act on the same machines. */
   otherLeases: ids,
-  /** The argument by which the shipped manifest has one pod of several work; empty where it passes none. */
+  /** The argument that enables leader election in the upstream manifest. It is empty if the manifest passes none. */
   elects: note,
   shardable: yesNo,
   podLabel: text,
-  /** How metrics of a manager are reached: pod by pod, by a Service, or not from outside its pod. */
+  /** How Prometheus reaches the metrics: per pod, through a Service, or not at all from outside the pod. */
   metricsBy: oneOf(["pod", "service", "nothing"]),
   metricsPort: note,
   metricsAuth: oneOf(["token", "none"]),
@@ -123,36 +125,36 @@ export const managerRow = notedRow({
   inShards: note
 });
 
-/** What a minor of a provider's manager is built with and does not bring: the Bare Metal Operator, that of OpenStack. */
+/** Validates the version of an operator that a provider release requires but does not include, such as BMO. */
 export const operatorRow = sourcedRow({component: oneOf(capiComponents), version, operator: version});
 
-/** The oldest Cluster API that a provider works with, from a minor of its own on. */
+/** Validates the minimum Cluster API version that a provider requires, starting with the provider version `since`. */
 export const providerContractRow = sourcedRow({
   component: oneOf(capiComponents),
   since: version,
   capi: version
 });
 
-/** The versions of Kubernetes that a minor of Cluster API runs on and makes clusters of, and when its support ended. */
+/** Validates the Kubernetes versions that a Cluster API minor version supports, and its end-of-support date. */
 export const capiSupportRow = sourcedRow({
   capi: version,
   managementFrom: version,
   managementTo: version,
   workloadFrom: version,
   workloadTo: version,
-  /** What its newest patch runs on beyond that: never taken unasked. */
+  /** The newer Kubernetes version that only the latest patch supports. It is never selected by default. */
   laterTo: orNull(version),
   ended: orNull(date)
 });
 
-/** What a reconciler of a provider has one object for, by which its workers are counted. */
+/** Validates whether a provider's reconciler has one object per cluster or per machine, which sizes its workers. */
 export const providerReconcilerRow = sourcedRow({
   component: oneOf(capiComponents),
   reconciler: text,
   counts: oneOf(["cluster", "machine"])
 });
 
-/** What clusters of a provider need, how it gets there, and the chart where it is one; `label` selects clusters. */
+/** Validates an add-on that a provider's clusters need, and how it is installed. `label` selects the clusters. */
 export const addonRow = notedRow({
   provider: oneOf(providers),
   addon: oneOf(["cni", "ccm", "csi"]),
@@ -161,16 +163,16 @@ export const addonRow = notedRow({
   label: note,
   repo: note,
   chart: note,
-  /** The chart with the definitions of its objects, where that is another one. */
+  /** The Helm chart with the add-on's CRDs, if they are in a separate chart. */
   crdChart: note,
   release: note,
   namespace: note,
   versionVariable: note,
-  /** The newest of the chart when the row was read; clusters get the newest of the day where there is none. */
+  /** The latest chart version when the row was last checked. If it is empty, clusters install the current latest. */
   version: note
 });
 
-/** The kinds by which a provider makes machines, over a span of its own versions or of Cluster API's. */
+/** Validates a provider's cluster and machine resource kinds for a range of provider or Cluster API versions. */
 export const infrastructureRow = notedRow({
   provider: oneOf(providers),
   by: oneOf(["capi", "provider"]),
@@ -179,18 +181,18 @@ export const infrastructureRow = notedRow({
   apiVersion: text,
   clusterKind: text,
   machineKind: text,
-  /** The first minor with a template of its clusters, which a ClusterClass needs, where that is later. */
+  /** The first minor version with the cluster template that a ClusterClass requires, if it is later than `since`. */
   classSince: orNull(version)
 });
 
-const fields = z.record(z.string(), z.unknown());
-const texts = z.record(z.string(), z.string());
+const fieldMapSchema = z.record(z.string(), z.unknown());
+const stringMapSchema = z.record(z.string(), z.string());
 
-/** Objects of the generated configuration, with places for what a plan sets. */
-export const objectsRow = z.strictObject({id: text, objects: z.array(z.union([fields, text]))});
+/** Validates a group of Kubernetes objects for the generated configuration, with placeholders for plan values. */
+export const objectsRow = z.strictObject({id: text, objects: z.array(z.union([fieldMapSchema, text]))});
 
-/** What a variable, or what Cluster API knows of a cluster, replaces in the templates of a ClusterClass. */
-const classPatch = z.strictObject({
+/** Validates a ClusterClass patch, which writes a variable or a built-in cluster value into the templates. */
+const classPatchSchema = z.strictObject({
   name: text,
   variable: z.strictObject({description: text, value: text}).optional(),
   targets: z.array(
@@ -202,97 +204,101 @@ const classPatch = z.strictObject({
   )
 });
 
-/** What is done with the template that clusterctl takes from a provider; null in `fields` takes one out. */
-const upstreamTemplate = z.strictObject({
-  /** Before it, the template left the cloud to a provider within Kubernetes. */
+/** Validates the edits to a provider's upstream clusterctl template. A `null` in `fields` removes that field. */
+const upstreamTemplateSchema = z.strictObject({
+  /** The first version whose template uses an external cloud provider instead of the in-tree one. */
   since: version.optional(),
   later: text.optional(),
-  /** The one version of Cluster API's kinds that changes are written for; without it both. */
+  /** The only Cluster API resource version that the edits support. If it is absent, they support both versions. */
   only: z.strictObject({api: text, since: version.optional()}).optional(),
-  /** What it asks for and nothing else here does. */
+  /** The variables that only this template requires. */
   asks: z.array(text),
-  /** Its variables that are given a value, or another name. */
-  variables: texts.default({}),
-  /** Variables that may stay empty, each with its field: it goes then, as an API server refuses it empty. */
-  optional: texts.default({}),
-  changes: z.array(z.strictObject({kind: text, name: text.optional(), version: text.optional(), fields})).default([]),
-  /** Whether it installs the cloud controller manager, which no chart of clusters/addons.yaml does. */
+  /** The template variables that Headroom sets to a value or renames. */
+  variables: stringMapSchema.default({}),
+  /** The variables that may be empty, each with the field to remove in that case, because the API server rejects it. */
+  optional: stringMapSchema.default({}),
+  changes: z
+    .array(z.strictObject({kind: text, name: text.optional(), version: text.optional(), fields: fieldMapSchema}))
+    .default([]),
+  /** Whether the template installs the cloud controller manager, so that clusters/addons.yaml does not have to. */
   bringsCloudProvider: z.boolean().default(false),
-  /** Whether it names the Secret of `credentials` and does not have it. */
+  /** Whether the template refers to the `credentials` Secret without defining it. */
   lacksCredentials: z.boolean().default(false),
-  /** Objects that another file brings. */
+  /** The objects to remove from the template because another file provides them. */
   leftOut: z.array(z.strictObject({kind: text, name: text.optional()})).default([])
 });
 
-/** What the manager of a provider signs in with. Its manifests ask for it, and clusterctl writes it into them. */
-const managerCredentials = z.strictObject({
+/** Validates the credentials of a provider's controller manager, which clusterctl writes into its manifests. */
+const managerCredentialsSchema = z.strictObject({
   variables: z.array(text),
-  /** What the manifests ask for beside it and is no secret. */
+  /** The nonsecret variables that the manifests also require. */
   others: z.array(text).default([]),
   tools: z.array(text).default([]),
   commands: z.array(text),
-  /** What it signs in with on a laptop, where it has no role. */
+  /** The credentials that the manager uses in a local kind cluster, where it has no cloud role. */
   keysOfKind: text.optional(),
-  /** The Secret of the manifests, without which the manager does not start or makes no machine. */
+  /** The Secret without which the manager cannot start or create machines. */
   secret: z.looseObject({name: text})
 });
 
-/** What a provider makes a cluster and its machines of, by the kind of its clusters. */
+/** Validates the templates and script fragments that create a provider's clusters and machines, by cluster kind. */
 export const providerTemplateRow = z.strictObject({
   id: text,
   provider: oneOf(providers),
-  cluster: fields,
-  /** The same in a template of a ClusterClass, where it has other fields. */
-  classCluster: fields.optional(),
-  annotations: texts.optional(),
-  machines: z.record(z.string(), fields),
-  /** The field of a machine that sizes the disk of its system, in GB. */
+  cluster: fieldMapSchema,
+  /** The cluster fields for a ClusterClass template, if they differ from `cluster`. */
+  classCluster: fieldMapSchema.optional(),
+  annotations: stringMapSchema.optional(),
+  machines: z.record(z.string(), fieldMapSchema),
+  /** The machine field that sets the size of the system disk, in GB. */
   disk: z.strictObject({field: text, default: z.number().nullable()}).optional(),
-  /** The name by which the provider finds the node of a machine. */
+  /** The node name that the provider uses to match a node to its machine. */
   nodeName: text.optional(),
-  kubeletArgs: texts,
-  controllerManagerArgs: texts.optional(),
+  kubeletArgs: stringMapSchema,
+  controllerManagerArgs: stringMapSchema.optional(),
   etcdDataDir: text.optional(),
-  setup: z.record(z.string(), fields).default({}),
-  beside: z.array(fields).default([]),
-  /** The Secret by which the provider signs in for a cluster: a file of its own, so that the others can lie in Git. */
-  credentials: fields.optional(),
-  /** Objects that the clusters of a namespace share. */
-  shared: z.array(fields).default([]),
-  /** Who replaces an unhealthy machine; Cluster API deletes it and makes a new one unless given. */
-  remediation: fields.optional(),
-  patches: z.array(classPatch).default([]),
-  upstream: upstreamTemplate.optional(),
+  setup: z.record(z.string(), fieldMapSchema).default({}),
+  beside: z.array(fieldMapSchema).default([]),
+  /** The Secret with a cluster's provider credentials. It gets its own file so that the others can be kept in Git. */
+  credentials: fieldMapSchema.optional(),
+  /** The objects that all clusters in a namespace share. */
+  shared: z.array(fieldMapSchema).default([]),
+  /** The remediation for unhealthy machines. By default, Cluster API deletes the machine and creates a new one. */
+  remediation: fieldMapSchema.optional(),
+  patches: z.array(classPatchSchema).default([]),
+  upstream: upstreamTemplateSchema.optional(),
   note: text,
   needs: z.array(text).default([]),
   later: z.array(text).default([]),
   tools: z.array(text).default([]),
-  /** Variables of its shell. */
+  /** The environment variables that the provider's shell commands require. */
   asks: z.array(text).default([]),
-  /** What each cluster needs of its own, as the README exports it, where that is more than the address of its API server. */
+  /** The per-cluster addresses that the README exports, if a cluster needs more than its API server address. */
   addresses: text.optional(),
   checks: text.optional(),
-  /** A command that prints the image of the machines, and nothing where there is none. */
+  /** A command that prints the machine image, or prints nothing if the image does not exist. */
   findsImage: text.optional(),
   signIn: text.optional(),
-  /** What its manager gets once it is installed, and again after each upgrade. */
+  /** The commands that configure the controller manager after installation and after each upgrade. */
   afterInstall: text.optional(),
-  /** Whether a namespace has what the machines of a cluster are made of, and what is said where none has. */
+  /** A shell test for whether a namespace has capacity for a cluster's machines, and the message if none has. */
   room: z.strictObject({test: text, otherwise: text}).optional(),
   beforeCluster: text.optional(),
-  /** The CSI driver of a management cluster that Cluster API makes. */
-  storage: z.strictObject({driver: text, comesWithCluster: z.boolean(), parameters: texts.optional()}).optional(),
-  /** Of the network plugin, where the one that it finds by itself is too large. */
+  /** The CSI driver for a management cluster that Cluster API creates. */
+  storage: z
+    .strictObject({driver: text, comesWithCluster: z.boolean(), parameters: stringMapSchema.optional()})
+    .optional(),
+  /** The MTU for the network plugin, if the value that it detects automatically is too large. */
   mtu: z.number().optional(),
   isRouted: z.boolean().optional(),
-  manager: managerCredentials.optional(),
+  manager: managerCredentialsSchema.optional(),
   extras: z
     .strictObject({
-      /** Variables that clusterctl would write into the manifests of the manager, which needs none of them. */
+      /** The variables that clusterctl requires for the manager's manifests, although the manager does not use them. */
       emptyVariables: z.array(text).optional(),
-      /** The provider of addresses that it needs from a version on, and no longer brings. */
+      /** The IPAM provider that must be installed separately, starting with the provider version `since`. */
       ipam: z.strictObject({name: text, namespace: text, since: version}).optional(),
-      /** Where the releases of the operator of operators.csv lie, each with an install.yaml. */
+      /** The location of the releases of the operator in operators.csv. Each release has an install.yaml. */
       operatorReleases: text.optional()
     })
     .optional()
@@ -303,16 +309,18 @@ export const platformSetupRow = z.strictObject({
   asks: z.array(text).default([]),
   install: text.optional(),
   delivery: z.strictObject({file: oneOf(["argo-cd.yaml", "flux.yaml"]), how: text}).optional(),
-  installer: z.strictObject({namespace: text, labels: texts, unread: text, addresses: text, variables: text}).optional()
+  installer: z
+    .strictObject({namespace: text, labels: stringMapSchema, unread: text, addresses: text, variables: text})
+    .optional()
 });
 
 export const controlPlaneProviderRow = z.strictObject({
   id: text,
   name: text,
   of: text,
-  platforms: texts.default({}),
+  platforms: stringMapSchema.default({}),
   flavor: text.optional(),
-  flavors: texts.default({}),
+  flavors: stringMapSchema.default({}),
   asks: z.array(text).default([]),
   poolMachines: text.default("$workers"),
   edit: text.optional(),
@@ -320,7 +328,7 @@ export const controlPlaneProviderRow = z.strictObject({
   source: text
 });
 
-const mark = z.boolean().default(false);
+const falseByDefaultSchema = z.boolean().default(false);
 
 export const variableRow = z.strictObject({
   id: text,
@@ -328,18 +336,18 @@ export const variableRow = z.strictObject({
   example: text.optional(),
   find: text.optional(),
   value: text.optional(),
-  optional: mark,
-  secret: mark,
-  elsewhere: mark
+  optional: falseByDefaultSchema,
+  secret: falseByDefaultSchema,
+  elsewhere: falseByDefaultSchema
 });
 
-/** A metric of Cluster API's objects by kube-state-metrics, over a span of minor versions; labels are name=path. */
+/** Validates a kube-state-metrics metric for Cluster API objects in a range of versions. Labels are name=path pairs. */
 export const stateMetricRow = notedRow({
   group: text,
   object: text,
   resource: text,
   metric: text,
-  /** Series by labels, by a number, one for each state, or one for each status of each condition. */
+  /** The metric exposes labels (Info), a number (Gauge), a series per state, or a series per condition and status. */
   type: oneOf(["Info", "Gauge", "StateSet", "Conditions"]),
   path: note,
   labels: ids,
@@ -349,7 +357,7 @@ export const stateMetricRow = notedRow({
   help: text
 });
 
-/** What a generated file sets, with places for what a plan decides. */
+/** Validates a setting in a generated configuration file, with placeholders for plan values. */
 export const settingRow = z.strictObject({
   id: text,
   component: oneOf(configComponents),

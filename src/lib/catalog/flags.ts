@@ -1,7 +1,9 @@
+// Lists the components that Headroom configures, and looks up the parameters and files for generated configuration.
+
 import type {RuleRow} from "./schemas.js";
 import {capiComponents} from "./vocabulary.js";
 
-/** Whose flags and fields the flag catalogue lists. */
+/** The components whose flags and fields the flag catalog lists. */
 export const configComponents = [
   ...capiComponents,
   "etcd",
@@ -23,34 +25,39 @@ export const configComponents = [
   "scale-test"
 ] as const;
 
-/** Components of which the catalogue lists every flag, so that what it lacks does not exist. */
+/** The flag catalog lists every flag of these components, so a flag that it lacks does not exist. */
 export const completeComponents = [...capiComponents, "etcd"] as const;
 
 export type ConfigComponent = (typeof configComponents)[number];
 
 type WithRules = {readonly tables: {readonly configRules: readonly RuleRow[]}};
 
+/** Returns the value of a parameter in data/flags/rules.csv. */
 export function configRule(context: WithRules, id: string): number {
   return configRuleRow(context, id).value;
 }
 
-export function configRuleRow({tables}: WithRules, id: string) {
+export function configRuleRow({tables}: WithRules, id: string): RuleRow {
   const row = tables.configRules.find((rule) => rule.id === id);
   if (!row) throw new Error(`flags/rules.csv: no row ${id}`);
   return row;
 }
 
-/** @throws Error that names a script or manifest that data/ does not have */
+/**
+ * Returns a bundled script or manifest by its path.
+ *
+ * @throws Error if the file does not exist in data/
+ */
 export function fileIn<T>(files: Readonly<Record<string, T>>, path: string): T {
   const file = files[path];
   if (file === undefined) throw new Error(`${path}: not found in data/scripts or data/manifests`);
   return file;
 }
 
-/** How a rule ends: in a comparison with its bound. */
+/** Matches the comparison with a threshold at the end of an alert expression. */
 export const BOUND = /(>=|<=|==|>|<) ([0-9.]+)$/;
 
-/** Undefined for rules such as absent(up). */
+/** Returns the threshold at the end of an alert expression, or `undefined` if it has none, as in absent(up). */
 export function alertBoundOf(expr: string): number | undefined {
   const bound = BOUND.exec(expr)?.[2];
   return bound === undefined ? undefined : Number(bound);

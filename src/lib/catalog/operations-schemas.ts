@@ -1,52 +1,54 @@
+// Defines the row schemas of the tables for runbooks, alerts, provider quotas, health checks and imported lists.
+
 import {z} from "zod";
 import {ids, note, oneOf, orNull, quantity, sourcedRow, text} from "./read-table.js";
 import {demandFigureKeys, loadKeys, metrics, providers} from "./vocabulary.js";
 
-/** What of a plan a provider's limit is held against; an empty cell is looked at by hand. */
+/** The plan quantities that a provider limit can be checked against. A limit that names none is checked manually. */
 export const limitedCounts = ["nodes-per-cluster", "database", "vms", "addresses", "prism-concurrency"] as const;
-/** What takes of a quota, in all regions together or in each by itself; calls are those for each machine at each resync. */
-const takers = ["clusters", "balancers", "machines", "vcpu", "memoryGiB", "calls"] as const;
-export type Taker = (typeof takers)[number];
-const quotaCounts = takers.flatMap((taker) => [taker, `${taker}-per-region`] as const);
+/** The resources that consume a quota, in total or per region. "calls" are the API calls per machine and resync. */
+const quotaConsumers = ["clusters", "balancers", "machines", "vcpu", "memoryGiB", "calls"] as const;
+export type Taker = (typeof quotaConsumers)[number];
+const quotaCounts = quotaConsumers.flatMap((consumer) => [consumer, `${consumer}-per-region`] as const);
 const counts = [...limitedCounts, ...quotaCounts] as const;
 
-/** A limit may count only where the provider runs these control planes, or where it runs none. */
-const managedParts = ["clusters", "management", "none"] as const;
+/** A limit can be restricted to plans with managed workload or management control planes, or with neither. */
+const managedScopes = ["clusters", "management", "none"] as const;
 
 const quotaRemedies = ["ask", "account", "resync"] as const;
 
-/** What a step or a check is about that not every plan has: etcd and API servers of its own, for one. */
+/** The optional plan features that a step or check can require, such as a self-managed control plane. */
 export const planParts = ["own-control-plane", "several-regions", "thanos"] as const;
-const needs = ids.pipe(z.array(oneOf(planParts)));
+const requiredFeaturesSchema = ids.pipe(z.array(oneOf(planParts)));
 
 const emptyOrOneOf = <const T extends readonly [string, ...string[]]>(values: T) =>
   z.union([z.literal(""), oneOf(values)], {error: `must be empty or one of ${values.join(", ")}`});
 
-/** A row with the corrections for each of the ways in which it differs from its source. */
-const correctedRow = <T extends z.ZodRawShape>(columns: T) =>
+/** Builds a row schema with a `correction` column, which lists the IDs of the row's deviations from its source. */
+const createCorrectedRowSchema = <T extends z.ZodRawShape>(columns: T) =>
   sourcedRow(columns).extend({correction: z.string().default("").pipe(ids)});
 
-/** What there is to do, of which a plan has that of its tier. */
+/** Validates a checklist of operational steps. A plan uses the checklist for its scale tier. */
 export const stepListRow = z.strictObject({id: text, title: text});
 
-export const phaseRow = correctedRow({list: text, title: text, when: note});
+export const phaseRow = createCorrectedRowSchema({list: text, title: text, when: note});
 
-/** `text` has places for values of the plan, `query` names what measures it; a step is for plans that have all that it needs. */
-export const stepRow = correctedRow({
+/** Validates a checklist step. `text` is a template, `query` verifies the step, and `needs` lists required features. */
+export const stepRow = createCorrectedRowSchema({
   phase: text,
   title: text,
   text: note,
   command: note,
   query: note,
   provider: oneOf(["any", ...providers]),
-  needs
+  needs: requiredFeaturesSchema
 });
 
-/** A value that steps may name: its path in the plan, with {mc} for the largest management cluster. */
+/** Validates a step placeholder and its path in the plan. In the path, {mc} is the largest management cluster. */
 export const stepValueRow = z.strictObject({id: text, path: text});
 
-/** An alert of Prometheus that can fire. `needs` is what must be installed for its metrics. */
-export const alertRow = correctedRow({
+/** Validates a Prometheus alerting rule. `needs` names what must be installed to provide its metrics. */
+export const alertRow = createCorrectedRowSchema({
   alert: text.regex(/^[A-Z][A-Za-z]+$/, "must be a name such as EtcdDatabaseSizeHigh"),
   group: oneOf(["etcd", "capi", "api", "prometheus"]),
   expr: text,
@@ -58,12 +60,12 @@ export const alertRow = correctedRow({
   ofLargeFleets: z.boolean().default(false)
 });
 
-export const queryRow = correctedRow({label: text, expr: text, look: text});
+export const queryRow = createCorrectedRowSchema({label: text, expr: text, look: text});
 
-/** What one sees, why, and what to do; `look` names the queries that tell the causes apart. */
-export const troubleRow = correctedRow({symptom: text, cause: text, fix: text, look: ids});
+/** Validates a troubleshooting entry. `look` lists the queries that distinguish between its possible causes. */
+export const troubleRow = createCorrectedRowSchema({symptom: text, cause: text, fix: text, look: ids});
 
-export const fixRow = correctedRow({
+export const fixRow = createCorrectedRowSchema({
   problem: text,
   fix: text,
   component: text,
@@ -71,21 +73,21 @@ export const fixRow = correctedRow({
   note
 });
 
-/** A limit of a provider; one with a remedy is a quota of an account, of which each cluster or machine takes some. */
-export const providerLimitRow = correctedRow({
+/** Validates a provider limit. A limit with a remedy is an account quota that each cluster or machine consumes. */
+export const providerLimitRow = createCorrectedRowSchema({
   provider: oneOf(providers),
   limit: text,
   value: orNull(quantity),
-  /** What is counted, behind its number. */
+  /** The noun that follows the limit's number. */
   unit: note,
   against: emptyOrOneOf(counts),
-  /** What one cluster, machine, vCPU, GiB or call takes of a quota. */
+  /** The amount of quota that one cluster, machine, vCPU, GiB or API call consumes. */
   each: orNull(quantity),
-  /** What every account has of it before the first cluster. */
+  /** The amount of quota that every account uses before its first cluster exists. */
   taken: orNull(quantity),
-  /** Calls for each machine while it is created. */
+  /** The number of API calls per machine while the machine is being created. */
   creating: orNull(quantity),
-  managed: emptyOrOneOf(managedParts),
+  managed: emptyOrOneOf(managedScopes),
   remedy: emptyOrOneOf(quotaRemedies),
   advice: text
 });
@@ -94,30 +96,30 @@ export type StepRow = z.infer<typeof stepRow>;
 export type AlertRow = z.infer<typeof alertRow>;
 export type ProviderLimitRow = z.infer<typeof providerLimitRow>;
 
-/** A question to Prometheus: what its answer is divided by to be in the unit, and what it is held against. */
+/** Validates a health check's PromQL query, with its unit conversion and the value that its result is compared with. */
 export const prometheusQueryRow = sourcedRow({
   group: text,
   label: text,
   query: text.refine((query) => !query.includes("'"), "must not contain single quotes, which break shell quoting"),
   unit: text,
   divisor: quantity,
-  /** How an answer of several values becomes one: the most, the least, or all together. */
+  /** The aggregation that reduces a result with several series to one value. */
   take: oneOf(["max", "min", "sum"]),
-  /** The label that tells several values apart. */
+  /** The label that distinguishes the series of a result. */
   by: note,
   figure: oneOf(["", ...loadKeys, ...demandFigureKeys]),
   limit: note,
   target: oneOf(["", ...metrics]),
   check: note,
-  /** An alert of data/operations on the same values, whose bound is then held here too. */
+  /** The alert in data/operations that watches the same values. The health check also applies its threshold. */
   alert: note,
   input: note,
-  /** Where it was seen that the metric exists. */
+  /** The evidence that the metric exists. */
   evidence: text,
   why: note
 });
 
-/** An option of the fio command, for all of its jobs or for one; options without value are switches. */
+/** Validates a fio benchmark option for one job or for all jobs. An option without a value is a switch. */
 export const fioOptionRow = sourcedRow({
   job: oneOf(["all", "etcd-wal", "concurrent"]),
   option: text,
@@ -125,6 +127,7 @@ export const fioOptionRow = sourcedRow({
   why: text
 });
 
+/** The upper threshold of a Prometheus alert. */
 export interface AlertBound {
   readonly alert: string;
   readonly most: number;
@@ -133,16 +136,19 @@ export interface AlertBound {
 export type Query = z.infer<typeof prometheusQueryRow> & {readonly alertBound?: AlertBound};
 export type FioOption = z.infer<typeof fioOptionRow>;
 
-const choices = note.transform((cell) => cell.split("|").filter(Boolean));
+const alternativesSchema = note.transform((cell) => cell.split("|").filter(Boolean));
 
-/** What lists call a column, `times` what its numbers are ours, and the cells for which a row is left out. */
+/**
+ * Validates the headings that identify a column of an imported list. `times` converts its numbers to Headroom's unit,
+ * and `leftOutAt` lists the cell values that exclude a row.
+ */
 export const headingRow = sourcedRow({
   list: text,
   column: text,
-  headings: choices,
+  headings: alternativesSchema,
   times: quantity,
-  leftOutAt: choices
+  leftOutAt: alternativesSchema
 });
 
-/** The words of a quote for a price; those of a size catch how many there are, and how large each is. */
+/** Validates a pattern that recognizes an item in a vendor quote. Size patterns capture a count and a size per unit. */
 export const quotedItemRow = z.strictObject({id: text, pattern: text});

@@ -1,15 +1,17 @@
+// Defines the row schemas of the tables that describe platforms and the components that they install.
+
 import type {z} from "zod";
 import {note, oneOf, orNull, quantity, someOf, sourcedRow, text, wholeNumber} from "./read-table.js";
 import {componentIds, componentTopics, platformIds} from "./vocabulary.js";
 
-const printedRow = <T extends z.ZodRawShape>(columns: T) => sourcedRow(columns).extend({version: text, why: note});
+const createVersionedRowSchema = <T extends z.ZodRawShape>(columns: T) =>
+  sourcedRow(columns).extend({version: text, why: note});
 
 /**
- * What stands on a management cluster: its components, and the vCPU, memory and workers that its maker asks for at least.
- * `sizedBy` says whose figures its nodes follow: the demand of Cluster API alone, requests of the components, sizes that
- * the maker publishes, or measured use.
+ * Validates a platform, with its components and the vendor's minimum vCPU, memory and worker count. `sizedBy` selects
+ * what determines its node sizes: Cluster API demand alone, component requests, vendor-published sizes or measured use.
  */
-export const platformRow = printedRow({
+export const platformRow = createVersionedRowSchema({
   id: oneOf(platformIds),
   label: text,
   sizedBy: oneOf(["demand", "requests", "sizes", "use"]),
@@ -17,14 +19,14 @@ export const platformRow = printedRow({
   vcpu: orNull(wholeNumber),
   memoryGiB: orNull(wholeNumber),
   workers: orNull(wholeNumber),
-  /** What its maker supports in one management cluster, and the source that says so. */
+  /** The vendor supports up to `clustersTo` and `machinesTo` per management cluster, according to `supportedIn`. */
   clustersTo: orNull(wholeNumber),
   machinesTo: orNull(wholeNumber),
   supportedIn: note
 });
 
-/** Once on a management cluster or on each node, and more for each workload cluster and application there. */
-export const componentRow = printedRow({
+/** Validates a component's resources per management cluster or node, plus those per workload cluster and object. */
+export const componentRow = createVersionedRowSchema({
   id: oneOf(componentIds),
   label: text,
   topic: oneOf(componentTopics),
@@ -36,31 +38,35 @@ export const componentRow = printedRow({
   memoryGiBPerCluster: quantity,
   coresPerObject: quantity,
   memoryGiBPerObject: quantity,
-  /** Objects from which on it has all three replicas that its own figures are of; empty where it always has. */
+  /** The object count from which the component runs all three replicas that its figures assume. Empty means always. */
   replicasFrom: orNull(wholeNumber),
-  /** How many times the figure others needed at least and at most. */
+  /** `timesLow` and `timesHigh` are the lowest and highest usage that others reported, as multiples of the figures. */
   timesLow: quantity,
   timesHigh: quantity,
-  /** A plan warns of it, by `part-memory/ID`, where its high end lies so far above what is bought. */
+  /** The plan raises the notice `part-memory/ID` if the high estimate exceeds the planned memory by this many GiB. */
   warnsFromGiB: orNull(quantity),
-  /** What the demand sizes as well: the larger of both counts. */
+  /** The component that the demand model also sizes. The plan uses the larger of the two results. */
   standsFor: orNull(oneOf(["prometheus"])),
   measuredUnit: orNull(oneOf(["clusters", "objects"])),
   measuredTo: orNull(wholeNumber)
 });
 
-/** A pod of some components that keeps kB in memory for each Secret, or each object, of its cluster. */
-export const watcherRow = printedRow({
+/** Validates a pod that caches every Secret or every object in its cluster, with its memory use per item in kB. */
+export const watcherRow = createVersionedRowSchema({
   label: text,
   components: someOf(componentIds),
   watches: oneOf(["secrets", "objects"]),
-  ...{low: quantity, likely: quantity, high: quantity, unit: text},
+  low: quantity,
+  likely: quantity,
+  high: quantity,
+  unit: text,
   requestMiB: wholeNumber,
-  /** The label of its Deployment. */
+  /** The label selector of the pod's Deployment. */
   selector: text
 });
 
-export const makerSizeRow = printedRow({
+/** Validates a node size that a platform vendor publishes for fleets up to a given size. */
+export const makerSizeRow = createVersionedRowSchema({
   label: text,
   platform: oneOf(platformIds),
   role: oneOf(["control-plane", "platform"]),
@@ -72,8 +78,8 @@ export const makerSizeRow = printedRow({
   storageGB: wholeNumber
 });
 
-/** What all nodes of a management cluster used with so many workload clusters. */
-export const platformUseRow = printedRow({
+/** Validates the measured CPU and memory use of a whole management cluster at a given workload cluster count. */
+export const platformUseRow = createVersionedRowSchema({
   label: text,
   platform: oneOf(platformIds),
   clusters: wholeNumber,

@@ -1,3 +1,5 @@
+// Defines the row schemas of the price book tables in data/prices.
+
 import {z} from "zod";
 import {
   date,
@@ -16,10 +18,10 @@ import {
 import {architectures, commitments, confidences, continents, priceUnits} from "./vocabulary.js";
 
 /**
- * A price. `item` is what is bought, such as m6i.4xlarge or gp3/capacity; `region` is a region of the provider, or
- * "all". A price with tiers has a row for each: it holds for units above `above` up to `upTo`. Capacity is per GiB,
- * also where providers write GB. A derived price is `ratio` times the price `ratioOf` and an estimate. An empty `asOf`
- * is a price whose source is undated.
+ * Validates a price. `item` is the product, such as m6i.4xlarge or gp3/capacity, and `region` is a cloud region or
+ * "all". A tiered price has one row per tier, which covers the units from `above` (exclusive) to `upTo`. Capacity is
+ * priced per GiB, even if the provider writes GB. A derived price is an estimate, equal to `ratio` times the price
+ * `ratioOf`. `asOf` is empty if the source is undated.
  */
 export const priceRow = notedRow({
   region: text,
@@ -29,7 +31,7 @@ export const priceRow = notedRow({
   unit: oneOf(priceUnits),
   above: quantity,
   upTo: orNull(quantity),
-  /** Whether the whole term is paid at its start; `usd` is then the share of an hour. */
+  /** Whether the whole term is prepaid. `usd` is then the amortized hourly price. */
   allUpfront: yesNo,
   asOf: orNull(date),
   confidence: oneOf(confidences),
@@ -37,31 +39,31 @@ export const priceRow = notedRow({
   ratioOf: note
 });
 
-/** A size of virtual machine; a vCPU is a hardware thread, or on Arm a core. */
+/** Validates a cloud instance type. A vCPU is a hardware thread on x86 and a core on Arm. */
 export const shapeRow = notedRow({
   instance: text,
   family: text,
   architecture: oneOf(architectures),
   vcpu: wholeNumber,
   memoryGiB: quantity,
-  /** Local disks in GB (10^9 B) in all, where it has any that are fit for data. */
+  /** The total size of the local disks in GB (10^9 bytes), if the instance has any that are suitable for data. */
   localDiskGB: orNull(quantity),
   localDisk: z.enum(["nvme", "temporary", ""], {error: "must be nvme, temporary or empty"}),
-  /** Write IOPS of the local disks, where the source gives them. */
+  /** The write IOPS of the local disks, if the source publishes them. */
   localIops: orNull(quantity),
-  /** Whether the provider shares or credits the cores: burstable and shared-core families. */
+  /** Whether the instance type is burstable or has shared cores. */
   sharedCores: yesNo,
-  /** Share of the on-demand price that is taken off by itself when it runs a whole month. */
+  /** The automatic discount for running a full month, as a fraction of the on-demand price. */
   sustainedUse: quantity,
-  /** The volume types it takes, by the last part of their ids. */
+  /** The volume types that the instance supports, identified by the last segment of their IDs. */
   volumes: ids,
-  /** IOPS that its volumes can do together all the time, where the source gives them. */
+  /** The sustained IOPS limit for all attached volumes combined, if the source publishes it. */
   volumeIops: orNull(quantity)
 });
 
 /**
- * A type of block volume with its limits. IOPS are included up to `includedIops`, and beyond are provisioned and paid
- * (`iopsBy` provisioned), follow the size (`size`: `includedIops` + `iopsPerGiB` x GiB) or end there (`fixed`).
+ * Validates a block volume type and its limits. `iopsBy` says how it gets more than `includedIops`: by paying for them
+ * ("provisioned"), by adding `iopsPerGiB` for each GiB ("size"), or not at all ("fixed").
  */
 export const volumeRow = notedRow({
   label: text,
@@ -75,9 +77,9 @@ export const volumeRow = notedRow({
   minGiB: quantity,
   maxGiB: quantity,
   solidState: yesNo,
-  /** Whether a machine can start from it: its system needs another disk beside those from which none can. */
+  /** Whether a machine can boot from this volume type. If not, the machine needs a separate system disk. */
   boots: yesNo,
-  /** Whether it always gives its IOPS; others give up to them. */
+  /** Whether the volume's IOPS are guaranteed. Otherwise they are only an upper limit. */
   steady: yesNo,
   writeMsLow: orNull(quantity),
   writeMsLikely: orNull(quantity),
@@ -91,11 +93,11 @@ export const priceRegionRow = sourcedRow({
   continent: oneOf(continents),
   latitude: signed,
   longitude: signed,
-  /** The region that prices are taken from where a scenario names none. */
+  /** Whether this region's prices apply if the scenario names no price region. */
   isDefault: yesNo
 });
 
-/** An input of the on-prem price or a constant of the traffic, with its range; `likely` is the default. */
+/** Validates an on-premises cost input or a traffic parameter, with its range. `likely` is the default value. */
 export const costInputRow = sourcedRow({
   label: text,
   low: quantity,

@@ -1,39 +1,45 @@
+// Defines the metadata that describes an infrastructure provider.
+
 import {z} from "zod";
 
-const text = z.string().min(1);
-const mark = z.literal(true).optional();
+const nonEmptyTextSchema = z.string().min(1);
+const optionalTrueSchema = z.literal(true).optional();
 
-/** provider.yaml, whose fields data/providers/README.md explains. */
+/** Validates a provider.yaml file. data/providers/README.md explains its fields. */
 export const providerFile = z.strictObject({
-  name: text,
-  alsoCalled: z.array(text).readonly().optional(),
+  name: nonEmptyTextSchema,
+  alsoCalled: z.array(nonEmptyTextSchema).readonly().optional(),
   rank: z.number().default(Number.MAX_SAFE_INTEGER),
-  manager: text.optional(),
-  image: text.optional(),
+  manager: nonEmptyTextSchema.optional(),
+  image: nonEmptyTextSchema.optional(),
   machinesOn: z.enum(["own-hosts", "bare-metal", "cloud", "nothing"]),
-  maker: z.strictObject({name: text, limit: text, costItem: text.optional()}).optional(),
-  quotas: z.strictObject({holder: text, askedOf: text}).optional(),
-  managedService: text.optional(),
+  maker: z
+    .strictObject({name: nonEmptyTextSchema, limit: nonEmptyTextSchema, costItem: nonEmptyTextSchema.optional()})
+    .optional(),
+  quotas: z.strictObject({holder: nonEmptyTextSchema, askedOf: nonEmptyTextSchema}).optional(),
+  managedService: nonEmptyTextSchema.optional(),
   objectStore: z.enum(["aws", "gcp", "azure"]).optional(),
-  platform: text.optional(),
+  platform: nonEmptyTextSchema.optional(),
   hostOperator: z.literal("bmo").optional(),
-  syncPeriodRule: text.optional(),
+  syncPeriodRule: nonEmptyTextSchema.optional(),
   measured: z.enum(["objects", "manager"]).optional(),
-  isUnknown: mark,
-  isInGuide: mark,
-  cannotShard: mark,
-  hasFixedSyncPeriod: mark,
-  hasOneConcurrency: mark,
-  limitsCpu: mark,
-  takesCoreGates: mark,
-  poolsHaveMachines: mark,
-  routersNeedInterfaces: mark
+  isUnknown: optionalTrueSchema,
+  isInGuide: optionalTrueSchema,
+  cannotShard: optionalTrueSchema,
+  hasFixedSyncPeriod: optionalTrueSchema,
+  hasOneConcurrency: optionalTrueSchema,
+  limitsCpu: optionalTrueSchema,
+  takesCoreGates: optionalTrueSchema,
+  poolsHaveMachines: optionalTrueSchema,
+  routersNeedInterfaces: optionalTrueSchema
 });
 
+/** The metadata of an infrastructure provider: its provider.yaml file and its release history. */
 export interface ProviderFacts extends Omit<z.infer<typeof providerFile>, "rank"> {
-  /** Minor versions, oldest first, and the minor of Cluster API that the newest patch of each was built with. */
+  /** The provider's minor versions, oldest first. */
   readonly versions: readonly string[];
+  /** For each entry of `versions`, the Cluster API minor version that its latest patch was built with. */
   readonly builtWith: readonly string[];
-  /** The oldest Cluster API that it works with, from a minor of its own on. */
+  /** Each entry gives the minimum Cluster API version that the provider requires from its version `since` onward. */
   readonly contracts: readonly {readonly since: string; readonly capi: string}[];
 }

@@ -1,3 +1,5 @@
+// Defines the row schemas of the tables that hold upstream reference data, such as Cluster API versions and defaults.
+
 import type {z} from "zod";
 import {
   date,
@@ -15,7 +17,7 @@ import {
 } from "./read-table.js";
 import {capiComponents, capiProducts, capiSettings} from "./vocabulary.js";
 
-/** A class of etcd's hardware guide; the last one has no upper bounds. IOPS are concurrent, not sequential. */
+/** Validates a size class from etcd's hardware guide. The largest class has no upper bounds. IOPS are concurrent. */
 export const etcdClassRow = notedRow({
   id: oneOf(["small", "medium", "large", "xlarge"]),
   clientsBelow: orNull(wholeNumber),
@@ -28,6 +30,7 @@ export const etcdClassRow = notedRow({
   exampleNodes: wholeNumber
 });
 
+/** Validates a Kubernetes scalability threshold, such as the maximum number of pods per cluster. */
 export const thresholdRow = notedRow({
   quantity: text,
   scope: oneOf(["cluster", "namespace", "node", "type", "object", "service"]),
@@ -35,7 +38,7 @@ export const thresholdRow = notedRow({
   unit: text
 });
 
-/** A coefficient of ACM's formula; volumes carry the number of replicas. */
+/** Validates a coefficient of Red Hat ACM's observability sizing formula. Volume rows also give a replica count. */
 export const acmCoefficientRow = notedRow({
   label: text,
   value: signed,
@@ -44,8 +47,8 @@ export const acmCoefficientRow = notedRow({
 });
 
 /**
- * A default over a span of versions: from `since` to every patch of the minor `until`, or still. Without a flag it is
- * fixed in code. An empty value means that nothing limits on the client's side.
+ * Validates a controller default that applies from version `since` through every patch of `until`, or indefinitely if
+ * `until` is empty. An empty `flag` means that the value is hard-coded. An empty `value` means no client-side limit.
  */
 export const capiDefaultRow = notedRow({
   provider,
@@ -58,28 +61,30 @@ export const capiDefaultRow = notedRow({
   value: orNull(quantity)
 });
 
+/** Validates a minor release of Cluster API or of a provider. */
 export const capiVersionRow = notedRow({
   component: oneOf(capiProducts),
   version,
   rank: wholeNumber,
-  /** The newest of the minor when the row was read. */
+  /** The latest patch release of the minor version at the time the row was last checked. */
   patch: version,
-  /** Versions of its API that the API server serves, each with a cache of its own; Cluster API's alone. */
+  /** The number of API versions that the API server serves, each with its own cache. Only Cluster API rows set it. */
   servedVersions: orNull(wholeNumber),
-  /** The minor of Cluster API that its newest patch was built with, and the contract that it implements; providers' alone. */
+  /** The Cluster API minor version that the provider's latest patch was built with. Only provider rows set it. */
   builtWith: orNull(version),
+  /** The Cluster API contract that the provider implements. */
   contract: note,
-  /** What of the infrastructure must be at least so new. */
+  /** The minimum infrastructure versions that the release requires. */
   needs: note
 });
 
-/** A contract between Cluster API and providers, and the release that drops it, where one is announced. */
+/** Validates a Cluster API provider contract, with the release and date that remove it, if they are announced. */
 export const capiContractRow = sourcedRow({
   endsWith: orNull(version),
   endsOn: orNull(date)
 });
 
-/** Minutes to go from one number of clusters to another; sums that are printed alone start at 0. */
+/** Validates a measured time to scale from one cluster count to another. Rows that report only a total start at 0. */
 export const scaleOutRow = notedRow({
   setup: text,
   from: wholeNumber,

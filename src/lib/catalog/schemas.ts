@@ -1,3 +1,5 @@
+// Defines the row schemas of the general data tables: sources, the guide's tables, parameters and message templates.
+
 import {z} from "zod";
 import {
   date,
@@ -16,7 +18,7 @@ import {
 } from "./read-table.js";
 import {billTables, kinds, metrics, pages, roles, tierIds} from "./vocabulary.js";
 
-/** Who said it, when, and until when we trust it. `date` is empty for undated texts, `read` is when we read it. */
+/** Validates a cited source. `date` is its publication date, if known, and `read` is the date it was last checked. */
 export const sourceRow = z.strictObject({
   id: text,
   provider,
@@ -30,7 +32,7 @@ export const sourceRow = z.strictObject({
   note
 });
 
-/** The spans of the guide's tiers. Upper bounds are inclusive, but for `machinesBelow`, which is exclusive. */
+/** Validates the cluster and machine range of a scale tier. Upper bounds are inclusive, except for `machinesBelow`. */
 export const tierRow = sourcedRow({
   id: oneOf(tierIds),
   label: text,
@@ -45,7 +47,7 @@ export const tierRow = sourcedRow({
   keyChallenge: text
 });
 
-/** A row of the guide's hardware tables: sizes are for one node, or for one instance where there are no nodes. */
+/** Validates a row of the guide's hardware tables. Sizes are per node, or per instance if the row has no nodes. */
 export const billRow = sourcedRow({
   table: oneOf(billTables),
   role: oneOf(["management-cluster", ...roles]),
@@ -67,7 +69,7 @@ export const billRow = sourcedRow({
   storageClass: note
 });
 
-/** A total as the guide prints it, for comparison with the sum of its own rows. */
+/** Validates a total as the guide prints it, for comparison with the sum of the guide's own rows. */
 export const statedRow = sourcedRow({
   table: oneOf([...billTables, "xl-three-regions"]),
   row: text,
@@ -78,7 +80,7 @@ export const statedRow = sourcedRow({
   correction: note
 });
 
-/** A setting or target somebody gives, in one unit, with the words it is printed in. */
+/** Validates a published setting or performance target, in a normalized unit and in its original wording. */
 export const settingRow = sourcedRow({
   component: oneOf(["etcd", "kube-apiserver", "kube-scheduler"]),
   scope: someOf([...tierIds, "all", "nodes>=1000"]),
@@ -91,6 +93,7 @@ export const settingRow = sourcedRow({
   correction: note
 });
 
+/** Validates a model parameter that has a single value, with its source and rationale. */
 export const ruleRow = sourcedRow({
   label: text,
   value: quantity,
@@ -117,7 +120,7 @@ export const editionRow = sourcedRow({
   per: oneOf(["fleet", "management-cluster"])
 });
 
-/** An anchor of S000's second set of tables; all sizes are for one member, server or controller. */
+/** Validates a reference point in the guide's control plane sizing tables. Sizes are per replica. */
 export const rungRow = sourcedRow({
   clusters: wholeNumber,
   machines: wholeNumber,
@@ -149,12 +152,15 @@ export const prismSizeRow = sourcedRow({
   printed: text
 });
 
-/** Measured rows that nothing predicts: `rows` are ids of a table in which * stands for anything, none where only a part of compared rows is meant. */
+/**
+ * Validates a group of measurements that the model does not predict. `rows` lists row IDs of `table`, with * as a
+ * wildcard. It is empty if the entry covers only some aspects of rows that are otherwise compared.
+ */
 export const notPredictedRow = z.strictObject({id: text, table: text, rows: ids, system: text, what: text, why: text});
 
 export const notIncludedRow = z.strictObject({id: text, item: text, why: text});
 
-/** A place where a source is wrong, contradicts another, or names something that does not exist. */
+/** Validates a correction to a source that is wrong, contradicts another, or names something that does not exist. */
 export const correctionRow = z.strictObject({
   id: text.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, "must be a short, lowercase, hyphenated name such as eks-100-nodes"),
   title: text,
@@ -192,7 +198,7 @@ export const clusterctlRow = sourcedRow({
 
 export type ClusterctlRow = z.infer<typeof clusterctlRow>;
 
-/** Clusters created at a time, up to a number of clusters; the last row has no end. */
+/** Validates the rollout batch size for fleets of up to `clustersTo` clusters. The last row has no upper bound. */
 export const batchRow = sourcedRow({
   label: text,
   clustersTo: orNull(wholeNumber),
@@ -201,7 +207,7 @@ export const batchRow = sourcedRow({
   why: note
 });
 
-/** What to look at after a batch: the tighter and the looser of the bounds given, and the metric that shows it. */
+/** Validates a check to run after each rollout batch, with its metric and its strict and lenient thresholds. */
 export const checkRow = sourcedRow({
   label: text,
   unit: text,
@@ -220,18 +226,18 @@ export const practiceRow = sourcedRow({
   correction: note
 });
 
-/** A text with places for what it tells, which `fill` in src/lib/text/message-template.ts describes. */
+/** Validates a message template. `renderMessage()` in src/lib/text/message-template.ts describes the syntax. */
 export const sentenceRow = z.strictObject({id: text, text});
 
-/** An item of the order list, with places for what is ordered. */
+/** Validates the template of an item on the order list. */
 export const orderTextRow = z.strictObject({id: text, item: text, specification: note, unit: note});
 
-/** What a plan notes. What follows a slash in the id tells texts of the same code apart. */
+/** Validates a notice template. Its ID is the notice code, optionally followed by a slash and a variant name. */
 export const noticeTextRow = sentenceRow.extend({
   level: oneOf(["info", "warning"]),
-  /** The field of the scenario that would change it, and who says so, where that is always the same. */
+  /** The scenario field that resolves the notice. Like `source`, it is empty if it differs from plan to plan. */
   field: note,
   source: note,
-  /** Why the plan cannot be built, where that is so, and what it takes instead. */
+  /** The reason why the plan cannot be built, and what it requires instead. It is empty if the plan can be built. */
   obstacle: note
 });

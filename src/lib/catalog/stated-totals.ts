@@ -1,3 +1,5 @@
+// Checks the totals that the guide prints against the sums of its own hardware rows.
+
 import * as aq from "arquero";
 import type {StatedTotal} from "./schemas.js";
 import type {Catalog} from "./tables.js";
@@ -10,15 +12,17 @@ interface AuditedTotal extends Pick<StatedTotal, "id" | "table" | "row" | "quant
   readonly differs: boolean;
 }
 
-const keys = ["table", "row", "quantity"];
+const joinKeys = ["table", "row", "quantity"];
 
+/** Recomputes each total that the guide prints, and returns both values with a flag for whether they differ. */
 export function auditTotals({bill, stated, rules}: Catalog): AuditedTotal[] {
-  const rows = aq.from(bill.flatMap(amounts));
-  const ends = {low: (d: {low: number}) => aq.op.sum(d.low), high: (d: {high: number}) => aq.op.sum(d.high)};
+  const rows = aq.from(bill.flatMap(computeRowTotals));
+  const sumBounds = {low: (d: {low: number}) => aq.op.sum(d.low), high: (d: {high: number}) => aq.op.sum(d.high)};
   const totals = rows
     .groupby("table", "quantity")
-    .rollup(ends)
+    .rollup(sumBounds)
     .derive({row: () => "total"});
+
   const regions = totals
     .params({regions: rules.find(({id}) => id === "regions-in-the-guide")?.value ?? Number.NaN})
     .filter((d: {table: string}) => d.table === "xl")
@@ -27,19 +31,21 @@ export function auditTotals({bill, stated, rules}: Catalog): AuditedTotal[] {
       low: (d: {low: number}, $: {regions: number}) => d.low * $.regions,
       high: (d: {high: number}, $: {regions: number}) => d.high * $.regions
     });
+
   const recomputed = rows.concat(totals, regions);
   const printed = aq.from(stated.map(({low, high, ...rest}) => ({...rest, statedLow: low, statedHigh: high})));
   return printed
-    .join(recomputed, [keys, keys])
+    .join(recomputed, [joinKeys, joinKeys])
     .derive({differs: (d: AuditedTotal) => d.low !== d.statedLow || d.high !== d.statedHigh})
     .select(aq.not("source", "section", "kind"))
     .objects() as AuditedTotal[];
 }
 
-/** What each row adds up to over its nodes or instances, one record per quantity. */
-function amounts(row: Catalog["bill"][number]) {
+/** Returns a row's totals across its nodes or instances, as one record per quantity. */
+function computeRowTotals(row: Catalog["bill"][number]) {
   const {table, nodesLow, nodesHigh, instancesLow, instancesHigh} = row;
-  const [low, high] = [instancesLow ?? nodesLow, instancesHigh ?? nodesHigh];
+  const low = instancesLow ?? nodesLow;
+  const high = instancesHigh ?? nodesHigh;
   const totals = [
     ["nodes", nodesLow, nodesHigh],
     ["vcpu", low * row.vcpuLow, high * row.vcpuHigh],

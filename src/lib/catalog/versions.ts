@@ -1,66 +1,73 @@
+// Compares release versions such as v1.13 and v1.13.2, and looks up the controller defaults of a version.
+
 import type {CapiDefault} from "./reference-schemas.js";
 import type {CapiComponent, CapiSetting} from "./vocabulary.js";
 
-/** Below 0, 0 or above 0 as the first version lies before, at or after the second; v1.9 lies before v1.13. */
+/** Compares two versions numerically for sorting, so that v1.9 comes before v1.13. A missing patch number is 0. */
 export function compareVersions(a: string, b: string): number {
-  const [left, right] = [numbersOf(a), numbersOf(b)];
+  const left = parseVersion(a);
+  const right = parseVersion(b);
   const difference = left.map((number, index) => number - (right[index] ?? 0)).find((step) => step !== 0);
   return difference ?? 0;
 }
 
-export const minorOf = (version: string) => version.split(".").slice(0, 2).join(".");
+/** Drops the patch number of a version, so that v1.13.2 becomes v1.13. */
+export const minorOf = (version: string): string => version.split(".").slice(0, 2).join(".");
 
-export const isMinor = (version: string) => version === minorOf(version);
+/** Returns whether a version has no patch number, as in v1.13. */
+export const isMinor = (version: string): boolean => version === minorOf(version);
 
-/** Whether a version is at another or after it; a minor such as v1.7 stands for its newest patch. */
-export function hasReached(version: string, from: string): boolean {
-  return compareVersions(isMinor(version) ? minorOf(from) : from, version) <= 0;
+/** Returns whether `version` is at least `minimum`. A `version` such as v1.7 stands for its latest patch. */
+export function hasReached(version: string, minimum: string): boolean {
+  return compareVersions(isMinor(version) ? minorOf(minimum) : minimum, version) <= 0;
 }
 
-function numbersOf(version: string): [number, number, number] {
+function parseVersion(version: string): [number, number, number] {
   const match = /^v(\d+)\.(\d+)(?:\.(\d+))?$/.exec(version);
   if (!match) throw new Error(`${version}: must be a version such as v1.13 or v1.13.0`);
   const [, major, minor, patch = "0"] = match;
   return [Number(major), Number(minor), Number(patch)];
 }
 
-interface Defaults {
+interface HasCapiDefaults {
   readonly capiDefaults: readonly CapiDefault[];
 }
 
 /**
- * The default of a manager at a version of its product, null where nothing limits on the client's side, undefined
- * where the version has no such setting. Core, control plane and bootstrap go by the version of Cluster API. A minor
- * such as v1.7 stands for its newest patch.
+ * Returns the default of a controller setting in a given version. The result is `null` if there is no client-side
+ * limit, and `undefined` if the version has no such setting. The core, control plane and bootstrap controllers use the
+ * Cluster API version. A minor version such as v1.7 stands for its latest patch.
  */
 export function defaultOf(
-  catalog: Defaults,
+  catalog: HasCapiDefaults,
   component: CapiComponent,
-  what: CapiSetting,
+  setting: CapiSetting,
   version: string,
   reconciler = ""
 ): number | null | undefined {
-  return defaultRow(catalog, component, what, version, reconciler)?.value;
+  return defaultRow(catalog, component, setting, version, reconciler)?.value;
 }
 
+/** Finds the table row with a controller setting's default in a version, or `undefined` if the version lacks it. */
 export function defaultRow(
-  {capiDefaults}: Defaults,
+  {capiDefaults}: HasCapiDefaults,
   component: CapiComponent,
-  what: CapiSetting,
+  setting: CapiSetting,
   version: string,
   reconciler = ""
 ): CapiDefault | undefined {
   return capiDefaults.find(
     (row) =>
-      row.component === component && row.what === what && row.reconciler === reconciler && appliesAt(row, version)
+      row.component === component && row.what === setting && row.reconciler === reconciler && appliesAt(row, version)
   );
 }
 
+/** Returns whether a version lies between a row's `since` and `until` versions, inclusive. */
 export function appliesAt({since, until}: Pick<CapiDefault, "since" | "until">, version: string): boolean {
   return hasReached(version, since) && (until === null || !isAfter(version, until));
 }
 
-/** A minor stands for its newest patch, so that it lies after a patch of its own. */
+/** Returns whether `version` is after `until`. A minor version stands for its latest patch, so v1.7 is after v1.7.2. */
 function isAfter(version: string, until: string): boolean {
   if (isMinor(until)) return compareVersions(minorOf(version), until) > 0;
   return isMinor(version) ? compareVersions(version, minorOf(until)) >= 0 : compareVersions(version, until) > 0;

@@ -1,39 +1,48 @@
+// Defines the fixed identifiers that the data tables and the model share, along with their display names.
+
 import {componentIds, hostedFlavours, platformNames, providerFacts, tenantIds} from "./names.js";
 import type {ProviderFacts} from "./provider-schema.js";
 
-const idsOf = <Id extends string>(named: Readonly<Record<Id, unknown>>) => Object.keys(named) as [Id, ...Id[]];
+const listKeys = <Id extends string>(record: Readonly<Record<Id, unknown>>) => Object.keys(record) as [Id, ...Id[]];
 
 export {componentIds, hostedFlavours, tenantIds};
 
-export const providers = idsOf(providerFacts);
+export const providers = listKeys(providerFacts);
 export type Provider = keyof typeof providerFacts;
 
 export const factsOf = (provider: Provider): ProviderFacts => providerFacts[provider];
 
 type ProviderManager = Extract<(typeof providerFacts)[Provider], {manager: string}>["manager"];
 
-/** Providers with a manager and versions of their own: clusters in memory come with Cluster API, and of `other` nothing is known. */
+/**
+ * These providers have their own controller manager and release versions. The in-memory provider ships with Cluster
+ * API, and nothing is known about the generic provider "other".
+ */
 export const ownProviders = providers.filter((id) => factsOf(id).manager);
-export const managerOf = (provider: Provider) => factsOf(provider).manager as ProviderManager | undefined;
+/** Returns the ID of a provider's controller manager, such as "capa", or `undefined` if it has none. */
+export const managerOf = (provider: Provider): ProviderManager | undefined =>
+  factsOf(provider).manager as ProviderManager | undefined;
 export const providerManagers = providers.flatMap((id) => managerOf(id) ?? []);
 
-/** Providers by the words that people type for them, and that the kinds of their objects begin with. */
+/** Maps each name that users type for a provider, or that starts its resource kinds, to the provider's ID. */
 export const providerWords: ReadonlyMap<string, Provider> = new Map(
-  providers.flatMap((id) => [id.replace("-", ""), ...(factsOf(id).alsoCalled ?? [])].map((word) => [word, id] as const))
+  providers.flatMap((id) =>
+    [id.replace("-", ""), ...(factsOf(id).alsoCalled ?? [])].map((alias) => [alias, id] as const)
+  )
 );
 export const unknownProvider = "other" satisfies Provider;
 
-/** The provider that has the name of a price book, or a manager of the name of a component. */
+/** Finds a provider's metadata by its ID or its controller manager's ID. Returns `undefined` if none matches. */
 export function factsNamed(name: string): ProviderFacts | undefined {
   const provider = providers.find((id) => id === name || managerOf(id) === name);
   return provider && factsOf(provider);
 }
 
-/** How well a figure is known, from best to least. */
+/** The kinds of evidence behind a parameter, from most to least reliable. */
 export const kinds = ["measured", "published", "guide", "estimate"] as const;
 
 export const tierIds = ["small", "medium", "large", "xl", "extreme"] as const;
-/** The roles of the lines of a bill, by the tiers in which a planner buys them. */
+/** The BOM tiers, each with the roles of the BOM lines that belong to it. */
 export const tierGroups = [
   {id: "control-plane", name: "Control plane", roles: ["control-plane"]},
   {id: "etcd", name: "Dedicated etcd", roles: ["etcd"]},
@@ -116,7 +125,7 @@ export const metricLabels = {
   "kube-api-burst": "Client burst",
   percentageOfNodesToScore: "Percentage of nodes to score"
 } as const;
-export const metrics = idsOf(metricLabels);
+export const metrics = listKeys(metricLabels);
 export const pages = ["home", "bill", "targets", "workload", "operations", "sources"] as const;
 
 export type Kind = (typeof kinds)[number];
@@ -124,14 +133,14 @@ export type TierId = (typeof tierIds)[number];
 export type Role = (typeof tierGroups)[number]["roles"][number];
 export type Metric = (typeof metrics)[number];
 
-/** The file of a table that a row stands in: that of the same name in the folder of its provider, if it has one. */
+/** Returns the path of the data file that contains a row. A provider's rows are in that provider's folder. */
 export function fileOf(table: string, row: object): string {
   return "provider" in row && row.provider ? table.replace(/^(.*\/)?/, `providers/${row.provider}/`) : table;
 }
 
-export const platformIds = idsOf(platformNames);
+export const platformIds = listKeys(platformNames);
 export type PlatformId = keyof typeof platformNames;
-/** Many small components can be told of as one. */
+/** Topics group small platform components so that they can be reported together. */
 export const componentTopics = [
   "console",
   "gitops",
@@ -144,9 +153,9 @@ export const componentTopics = [
 ] as const;
 export const platformGroups = ["control-plane", "cluster-api", "monitoring", "platform", "node"] as const;
 
-/** What keeps the workers of clusters: MachineDeployments, pools on scaling groups, or node pools of managed clusters. */
+/** The resource types that can manage workers: MachineDeployments, MachinePools or a cloud's managed node pools. */
 export const workerKeepers = ["machine-deployments", "machine-pools", "pool-machines", "managed-pools"] as const;
-/** What objects are counted for. */
+/** The display names of the units in which object counts are given, as in "objects per MachineDeployment". */
 export const perLabels = {
   cluster: "cluster",
   machineDeployment: "MachineDeployment",
@@ -156,8 +165,8 @@ export const perLabels = {
   managedPool: "managed node pool",
   poolMachine: "pool machine"
 } as const;
-export const perUnits = idsOf(perLabels);
-/** A hard limit fails when passed, an advice is a published suggested maximum, a policy is one's own cap. */
+export const perUnits = listKeys(perLabels);
+/** Exceeding a hard limit causes failures. "advice" is a published soft limit, and "policy" is the user's own cap. */
 export const limitClasses = ["hard", "advice", "policy"] as const;
 export const managerNames = {
   core: "Core controller",
@@ -165,7 +174,7 @@ export const managerNames = {
   cabpk: "Bootstrap controller",
   infrastructure: "Infrastructure controller"
 } as const;
-export const managers = idsOf(managerNames);
+export const managers = listKeys(managerNames);
 
 const limitSubjectNames: ReadonlyMap<string, string> = new Map([
   ["core", "core CAPI"],
@@ -175,11 +184,11 @@ const limitSubjectNames: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Returns the display name of a limit's `of`, which is either a controller ID or the name of a resource type. */
-export function limitSubjectName(of: string): string {
-  return limitSubjectNames.get(of) ?? of;
+export function limitSubjectName(subject: string): string {
+  return limitSubjectNames.get(subject) ?? subject;
 }
 
-/** Programs beside the managers that some providers bring along. */
+/** The display names of the additional controllers that some providers install. */
 export const operatorNames = {
   ironic: "Ironic",
   bmo: "Bare Metal Operator",
@@ -187,7 +196,7 @@ export const operatorNames = {
   kamaji: "Kamaji"
 } as const;
 export type OperatorId = keyof typeof operatorNames;
-export const operatorIds = idsOf(operatorNames);
+export const operatorIds = listKeys(operatorNames);
 
 export type LimitClass = (typeof limitClasses)[number];
 
@@ -199,11 +208,11 @@ export const limitClassWords: Readonly<Record<LimitClass, string>> = {
 export type Manager = (typeof managers)[number];
 
 /**
- * Whose defaults the tables of Cluster API hold: the project's managers, those of providers, and BMO beside CAPM3.
- * The in-memory provider is CAPIM to Cluster API v1.9 and a part of CAPD from v1.10 on.
+ * The controllers whose defaults the Cluster API tables list: the core managers, the provider managers and Metal3's
+ * Bare Metal Operator (BMO). The in-memory provider is CAPIM up to Cluster API v1.9, and part of CAPD from v1.10.
  */
 export const capiComponents = ["core", "kcp", "cabpk", ...providerManagers, "bmo", "capim", "capd"] as const;
-/** Products with versions of their own; the others go with those of Cluster API, and BMO with CAPM3's. */
+/** The products that have their own release versions. Other controllers follow Cluster API, and BMO follows CAPM3. */
 export const capiProducts = ["capi", ...providerManagers] as const;
 export const capiSettings = [
   "qps",
@@ -222,64 +231,67 @@ export const capiSettings = [
 export type CapiComponent = (typeof capiComponents)[number];
 export type CapiSetting = (typeof capiSettings)[number];
 
-interface Figure {
+interface DemandFigureInfo {
   readonly label: string;
   readonly unit: string;
-  /** What the fleet's figure is of those of its management clusters; null where the fleet has none. */
+  /** How the values of all management clusters combine into a fleet-wide value, or `null` if they do not. */
   readonly fleet: "sum" | "largest" | null;
   readonly group: "etcd" | "API server" | "Controllers" | "Metrics" | "Infrastructure";
 }
 
-const summed = (group: Figure["group"], label: string, unit: string) => ({group, label, unit, fleet: "sum"}) as const;
-const single = (group: Figure["group"], label: string, unit: string) => ({group, label, unit, fleet: null}) as const;
+const defineSummedFigure = (group: DemandFigureInfo["group"], label: string, unit: string) =>
+  ({group, label, unit, fleet: "sum"}) as const;
+const definePerClusterFigure = (group: DemandFigureInfo["group"], label: string, unit: string) =>
+  ({group, label, unit, fleet: null}) as const;
 
-/** MB, GB and TB are decimal, GiB and MiB binary. */
+/** Describes each resource demand that the model estimates. MB, GB and TB are decimal, and MiB and GiB are binary. */
 export const demandFigures = {
-  objects: summed("etcd", "Objects", "objects"),
-  customResources: summed("etcd", "Custom resources", "objects"),
-  logicalMB: summed("etcd", "Logical data size", "MB"),
-  etcdDbMB: summed("etcd", "etcd database size", "MB"),
-  etcdCleanMB: summed("etcd", "etcd database size after defragmentation", "MB"),
-  etcdQuotaGiB: single("etcd", "etcd quota", "GiB"),
-  etcdAlarmMB: single("etcd", "Database size alert threshold", "MB"),
-  etcdMemoryGiB: single("etcd", "Memory per etcd member", "GiB"),
-  steadyWritesPerSecond: summed("etcd", "Steady-state write rate", "writes/s"),
-  peakWritesPerSecond: summed("etcd", "Write rate during an upgrade", "writes/s"),
-  apiServerMemoryGB: summed("API server", "Memory per API server", "GB"),
-  apiServerRestartMemoryGB: summed("API server", "Memory per API server after a restart", "GB"),
-  apiServerCores: summed("API server", "Total API server CPU", "cores"),
-  reconcilesPerSecond: summed("Controllers", "Reconcile rate", "reconciles/s"),
-  controllerQps: summed("Controllers", "Controller API call rate", "calls/s"),
-  restartDrainMinutes: single("Controllers", "Controller restart time", "min"),
-  probesPerSecond: summed("Controllers", "Workload cluster health probes", "probes/s"),
-  workloadConnections: summed("Controllers", "Connections to workload clusters", "connections"),
-  controllerMemoryGiB: summed("Controllers", "Controller memory", "GiB"),
-  controllerCores: summed("Controllers", "Controller CPU", "cores"),
-  shards: single("Controllers", "Namespace shards required", "shards"),
-  capiSeries: summed("Metrics", "Series from Cluster API objects", "series"),
-  series: summed("Metrics", "Total series", "series"),
-  stateMetricsMemoryGB: summed("Metrics", "kube-state-metrics memory", "GB"),
-  prometheusMemoryGB: summed("Metrics", "Prometheus memory (all series)", "GB"),
-  prometheusCores: summed("Metrics", "Prometheus CPU (all series)", "cores"),
-  prometheusDiskGB: summed("Metrics", "Prometheus disk (all series)", "GB"),
-  objectStorageTB: summed("Metrics", "Object storage (all resolutions)", "TB"),
-  compactorDiskGB: {...single("Metrics", "Thanos Compactor disk", "GB"), fleet: "largest"},
-  prismVms: summed("Infrastructure", "Provisioned machines", "machines"),
-  createSeconds: single("Infrastructure", "Provisioning time per machine", "s"),
-  createdAtOnce: single("Infrastructure", "Provisioning concurrency", "machines"),
-  provisioningHours: single("Infrastructure", "Time to provision all machines", "h"),
-  ipAddresses: summed("Infrastructure", "IP addresses", "addresses")
-} as const satisfies Record<string, Figure>;
+  objects: defineSummedFigure("etcd", "Objects", "objects"),
+  customResources: defineSummedFigure("etcd", "Custom resources", "objects"),
+  logicalMB: defineSummedFigure("etcd", "Logical data size", "MB"),
+  etcdDbMB: defineSummedFigure("etcd", "etcd database size", "MB"),
+  etcdCleanMB: defineSummedFigure("etcd", "etcd database size after defragmentation", "MB"),
+  etcdQuotaGiB: definePerClusterFigure("etcd", "etcd quota", "GiB"),
+  etcdAlarmMB: definePerClusterFigure("etcd", "Database size alert threshold", "MB"),
+  etcdMemoryGiB: definePerClusterFigure("etcd", "Memory per etcd member", "GiB"),
+  steadyWritesPerSecond: defineSummedFigure("etcd", "Steady-state write rate", "writes/s"),
+  peakWritesPerSecond: defineSummedFigure("etcd", "Write rate during an upgrade", "writes/s"),
+  apiServerMemoryGB: defineSummedFigure("API server", "Memory per API server", "GB"),
+  apiServerRestartMemoryGB: defineSummedFigure("API server", "Memory per API server after a restart", "GB"),
+  apiServerCores: defineSummedFigure("API server", "Total API server CPU", "cores"),
+  reconcilesPerSecond: defineSummedFigure("Controllers", "Reconcile rate", "reconciles/s"),
+  controllerQps: defineSummedFigure("Controllers", "Controller API call rate", "calls/s"),
+  restartDrainMinutes: definePerClusterFigure("Controllers", "Controller restart time", "min"),
+  probesPerSecond: defineSummedFigure("Controllers", "Workload cluster health probes", "probes/s"),
+  workloadConnections: defineSummedFigure("Controllers", "Connections to workload clusters", "connections"),
+  controllerMemoryGiB: defineSummedFigure("Controllers", "Controller memory", "GiB"),
+  controllerCores: defineSummedFigure("Controllers", "Controller CPU", "cores"),
+  shards: definePerClusterFigure("Controllers", "Namespace shards required", "shards"),
+  capiSeries: defineSummedFigure("Metrics", "Series from Cluster API objects", "series"),
+  series: defineSummedFigure("Metrics", "Total series", "series"),
+  stateMetricsMemoryGB: defineSummedFigure("Metrics", "kube-state-metrics memory", "GB"),
+  prometheusMemoryGB: defineSummedFigure("Metrics", "Prometheus memory (all series)", "GB"),
+  prometheusCores: defineSummedFigure("Metrics", "Prometheus CPU (all series)", "cores"),
+  prometheusDiskGB: defineSummedFigure("Metrics", "Prometheus disk (all series)", "GB"),
+  objectStorageTB: defineSummedFigure("Metrics", "Object storage (all resolutions)", "TB"),
+  compactorDiskGB: {...definePerClusterFigure("Metrics", "Thanos Compactor disk", "GB"), fleet: "largest"},
+  prismVms: defineSummedFigure("Infrastructure", "Provisioned machines", "machines"),
+  createSeconds: definePerClusterFigure("Infrastructure", "Provisioning time per machine", "s"),
+  createdAtOnce: definePerClusterFigure("Infrastructure", "Provisioning concurrency", "machines"),
+  provisioningHours: definePerClusterFigure("Infrastructure", "Time to provision all machines", "h"),
+  ipAddresses: defineSummedFigure("Infrastructure", "IP addresses", "addresses")
+} as const satisfies Record<string, DemandFigureInfo>;
 
 export type DemandFigure = keyof typeof demandFigures;
-export const demandFigureKeys = idsOf(demandFigures);
+export const demandFigureKeys = listKeys(demandFigures);
 
+/** The key of a demand figure that has a fleet-wide value. */
 export type FleetFigure = {
   [K in DemandFigure]: (typeof demandFigures)[K]["fleet"] extends null ? never : K;
 }[DemandFigure];
 export const fleetFigureKeys = demandFigureKeys.filter((key): key is FleetFigure => demandFigures[key].fleet !== null);
 
-/** What a running management cluster tells of itself without a Prometheus. */
+/** The demand figures that can be measured on a running management cluster without Prometheus. */
 export const measurableFigures = [
   "etcdDbMB",
   "apiServerMemoryGB",
@@ -288,14 +300,14 @@ export const measurableFigures = [
   "controllerCores"
 ] as const satisfies readonly DemandFigure[];
 
-/** What a management cluster looks after is no estimate, but can be measured like one. */
+/** The counts of what a management cluster manages. They are inputs, but can be measured like demand figures. */
 export const loadKeys = ["clusters", "machines", "machineDeployments", "controlPlaneMachines"] as const;
 
 export const commitments = ["on-demand", "1yr", "3yr"] as const;
 export const architectures = ["x86", "arm"] as const;
 export const confidences = ["high", "medium", "low"] as const;
 export const continents = ["north-america", "south-america", "europe", "asia", "oceania", "africa"] as const;
-/** What a price is for; a month has 730 hours, and capacity is in GiB (2^30 B). */
+/** The units of cloud prices. A month has 730 hours, and capacity is in GiB (2^30 bytes). */
 export const priceUnits = [
   "USD/h",
   "USD/GiB-month",
