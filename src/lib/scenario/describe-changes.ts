@@ -1,4 +1,4 @@
-/** Lists the differences between a baseline and a what-if scenario. */
+// Lists the differences between a baseline and a what-if scenario.
 
 import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
@@ -10,7 +10,7 @@ import {amountLabel} from "./forms/amount-labels.js";
 import {fieldText, shownValue} from "./link.js";
 import {changedFields, completeScenario} from "./scenario.js";
 
-/** Returns the settings that differ between two scenarios. Values that merely follow another setting are left out. */
+/** Returns the settings that differ between two scenarios, omitting values that merely follow another setting. */
 export function findChangedSettings(baseline: ScenarioInput, input: ScenarioInput, catalog: Catalog): FieldKey[] {
   const before = completeScenario(baseline, catalog);
   const after = completeScenario(input, catalog);
@@ -66,7 +66,7 @@ function describeStructured(key: FieldKey, scenario: Scenario): string {
 }
 
 /** Lists names, with their shares unless all shares are equal. */
-function describeShares(parts: readonly {readonly name: string; readonly share?: number}[]): string {
-  const isEven = new Set(parts.map(({share}) => share)).size === 1;
-  return parts.map(({name, share = 0}) => (isEven ? name : `${name} ${formatPercent(share)}`)).join(", ");
+function describeShares(items: readonly {readonly name: string; readonly share?: number}[]): string {
+  const isEven = new Set(items.map(({share}) => share)).size === 1;
+  return items.map(({name, share = 0}) => (isEven ? name : `${name} ${formatPercent(share)}`)).join(", ");
 }

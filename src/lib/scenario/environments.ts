@@ -1,96 +1,114 @@
+// Parses, formats and validates the list of environments, such as production and test.
+
 import {sum} from "d3-array";
 import {readNumber} from "../text/numbers.js";
 import {isObject, joinList, nameProblem, splitList} from "../text/parse.js";
 import type {Environment, EnvironmentsField} from "./field-kinds.js";
 
-type Checked = {readonly value: readonly Environment[]} | {readonly problem: string};
+type EnvironmentsResult = {readonly value: readonly Environment[]} | {readonly problem: string};
 
-const FORM = "name[:share or clusters][@region+region][/profile+profile][=environment]";
-const PARTS = /^([^:@/=]*)(?::([^:@/=]*))?(?:@([^:@/=]*))?(?:\/([^:@/=]*))?(?:=([^:@/=]*))?$/;
-const SIZES = "must be sized by share (such as 70%) or by cluster count (1 to 50000)";
+const SYNTAX = "name[:share or clusters][@region+region][/profile+profile][=environment]";
+const ENTRY_PATTERN = /^([^:@/=]*)(?::([^:@/=]*))?(?:@([^:@/=]*))?(?:\/([^:@/=]*))?(?:=([^:@/=]*))?$/;
+const SIZE_REQUIREMENT = "must be sized by share (such as 70%) or by cluster count (1 to 50000)";
 
-/** Reads "production:70%,test:30%@eu,edge/shops=test". */
-export function parseEnvironments(field: EnvironmentsField, text: string): Checked {
-  const read: object[] = [];
-  for (const part of text.trim() === "" ? [] : splitList(text)) {
-    const [, name, size, regions, classes, sharesWith] = PARTS.exec(part)?.map((piece) => piece?.trim()) ?? [];
+/** Parses and validates a list of environments, such as "production:70%,test:30%@eu,edge/shops=test". */
+export function parseEnvironments(field: EnvironmentsField, text: string): EnvironmentsResult {
+  const environments: object[] = [];
+  for (const entry of text.trim() === "" ? [] : splitList(text)) {
+    const [, name, size, regions, classes, sharesWith] = ENTRY_PATTERN.exec(entry)?.map((piece) => piece?.trim()) ?? [];
     if (name === undefined)
       return {
-        problem: `must be a comma-separated list of ${FORM}, such as production:70%,test:30%, got ${JSON.stringify(part)}`
+        problem: `must be a comma-separated list of ${SYNTAX}, such as production:70%,test:30%, got ${JSON.stringify(entry)}`
       };
+
     const isShare = size !== undefined && /%$|^0?\./.test(size);
     const number = size === undefined ? undefined : readNumber(size, {percent: isShare, written: "program"});
-    if (number && "problem" in number) return {problem: `${SIZES}, got ${JSON.stringify(size)} for "${name}"`};
-    const names = (list?: string) => list?.split("+").map((one) => one.trim());
-    const all = {
+    if (number && "problem" in number)
+      return {problem: `${SIZE_REQUIREMENT}, got ${JSON.stringify(size)} for "${name}"`};
+
+    const splitNames = (list?: string) => list?.split("+").map((item) => item.trim());
+    const properties = {
       name,
       [isShare ? "share" : "clusters"]: number?.value,
-      regions: names(regions),
-      classes: names(classes)
+      regions: splitNames(regions),
+      classes: splitNames(classes)
     };
-    read.push(Object.fromEntries(Object.entries({...all, sharesWith}).filter(([, value]) => value !== undefined)));
+    environments.push(
+      Object.fromEntries(Object.entries({...properties, sharesWith}).filter(([, value]) => value !== undefined))
+    );
   }
-  return checkEnvironments(field, read);
+  return checkEnvironments(field, environments);
 }
 
-/** Shares keep twelve digits, so that they are the same after they were written in per cent. */
-const rounded = (share: number) => Number(share.toPrecision(12));
+/** Rounds a share to 12 significant digits, so that it survives a round trip through a percentage. */
+const roundShare = (share: number) => Number(share.toPrecision(12));
 
 export function formatEnvironments(environments: readonly Environment[]): string {
-  const after = (sign: string, part?: string | number) => (part ? sign + part : "");
+  const withPrefix = (prefix: string, value?: string | number) => (value ? prefix + value : "");
   return joinList(
     environments.map(
       ({name, share, clusters, regions, classes, sharesWith}) =>
         name +
-        after(":", share ? `${rounded(share * 100)}%` : clusters) +
-        after("@", regions?.join("+")) +
-        after("/", classes?.join("+")) +
-        after("=", sharesWith)
+        withPrefix(":", share ? `${roundShare(share * 100)}%` : clusters) +
+        withPrefix("@", regions?.join("+")) +
+        withPrefix("/", classes?.join("+")) +
+        withPrefix("=", sharesWith)
     )
   );
 }
 
-export function checkEnvironments({most}: EnvironmentsField, value: unknown): Checked {
+export function checkEnvironments({most: maxCount}: EnvironmentsField, value: unknown): EnvironmentsResult {
   if (!Array.isArray(value) || !value.every(isEnvironment))
     return {
       problem: "must be a list of environments with the fields name, share or clusters, regions, classes and sharesWith"
     };
-  if (value.length > most) return {problem: `must have at most ${most} environments, got ${value.length}`};
-  const problem = value.map(environmentProblem).find(Boolean) ?? sizesProblem(value);
-  return problem ? {problem} : {value: value.map((one) => (one.share ? {...one, share: rounded(one.share)} : one))};
+  if (value.length > maxCount) return {problem: `must have at most ${maxCount} environments, got ${value.length}`};
+  const problem = value.map(findEnvironmentProblem).find(Boolean) ?? findSizeProblem(value);
+  return problem
+    ? {problem}
+    : {
+        value: value.map((environment) =>
+          environment.share ? {...environment, share: roundShare(environment.share)} : environment
+        )
+      };
 }
 
 function isEnvironment(value: unknown): value is Environment {
   if (!isObject(value)) return false;
   const {name, share = 1, clusters = 1, regions = [""], classes = [""], sharesWith = "", ...unknown} = value;
-  const areTexts = (list: unknown) =>
-    Array.isArray(list) && list.length && list.every((one) => typeof one === "string");
+  const isStringList = (list: unknown) =>
+    Array.isArray(list) && list.length && list.every((item) => typeof item === "string");
   const areNumbers = typeof share === "number" && typeof clusters === "number";
-  return areNumbers && [[name, sharesWith], regions, classes].every(areTexts) && !Object.keys(unknown).length;
+  return areNumbers && [[name, sharesWith], regions, classes].every(isStringList) && !Object.keys(unknown).length;
 }
 
-function environmentProblem(environment: Environment, index: number, all: readonly Environment[]): string | undefined {
+function findEnvironmentProblem(
+  environment: Environment,
+  index: number,
+  all: readonly Environment[]
+): string | undefined {
   const {name, share = 1, clusters = 1, regions = [], classes = [], sharesWith} = environment;
-  const unnamed = [name, ...regions, ...classes].map((one) => nameProblem(one, ", ; : @ / = +")).find(Boolean);
-  if (unnamed) return unnamed;
+  const invalidName = [name, ...regions, ...classes].map((text) => nameProblem(text, ", ; : @ / = +")).find(Boolean);
+  if (invalidName) return invalidName;
   if (all.findIndex((other) => other.name === name) < index) return `must have unique names, got "${name}" twice`;
-  if (!(share > 0 && share <= 1)) return `${SIZES}, got ${rounded(share * 100)}% for "${name}"`;
+
+  if (!(share > 0 && share <= 1)) return `${SIZE_REQUIREMENT}, got ${roundShare(share * 100)}% for "${name}"`;
   if (!Number.isInteger(clusters) || clusters < 1 || clusters > 50_000)
-    return `${SIZES}, got ${clusters} for "${name}"`;
+    return `${SIZE_REQUIREMENT}, got ${clusters} for "${name}"`;
+
   if (sharesWith === undefined || all.some((other) => other.name === sharesWith && other.sharesWith === undefined))
     return undefined;
   return `must share only with an environment that has its own management clusters, got ${JSON.stringify(sharesWith)} for "${name}"`;
 }
 
-function sizesProblem(environments: readonly Environment[]): string | undefined {
-  const [shares, numbers] = [
-    environments.flatMap(({share}) => share ?? []),
-    environments.flatMap(({clusters}) => clusters ?? [])
-  ];
-  const given = shares.length + numbers.length;
-  if (given && (given !== environments.length || (shares.length && numbers.length)))
+function findSizeProblem(environments: readonly Environment[]): string | undefined {
+  const shares = environments.flatMap(({share}) => share ?? []);
+  const clusterCounts = environments.flatMap(({clusters}) => clusters ?? []);
+  const sizedCount = shares.length + clusterCounts.length;
+  if (sizedCount && (sizedCount !== environments.length || (shares.length && clusterCounts.length)))
     return "must all use shares, all use cluster counts, or all omit the size";
-  if (sum(numbers) > 50_000) return `must have at most 50000 clusters in total, got ${sum(numbers)}`;
+
+  if (sum(clusterCounts) > 50_000) return `must have at most 50000 clusters in total, got ${sum(clusterCounts)}`;
   if (!shares.length || Math.abs(sum(shares) - 1) <= 1e-3) return undefined;
-  return `must have shares that add up to 100%, got ${rounded(sum(shares) * 100)}%`;
+  return `must have shares that add up to 100%, got ${roundShare(sum(shares) * 100)}%`;
 }

@@ -1,3 +1,5 @@
+// Reads and writes scenario files, growth files and the list of scenarios that is saved in the browser.
+
 import type {Catalog} from "../catalog/tables.js";
 import {freeName, isObject, jsonInText, parseJson, tryParseJson, valueOrThrow, withErrorPrefix} from "../text/parse.js";
 import {type FieldKey, fields, type ScenarioInput} from "./fields.js";
@@ -13,19 +15,21 @@ const firstScenarioId = "headroom.scenario/1";
 const firstPlanId = "headroom.plan/1";
 
 /**
- * Reads a scenario from the text of a file: a scenario as saved here, or a plan, of which it takes the scenario. What it
- * leaves out is that of the version that saved it. One without a schema was written by hand, and is read as of today.
+ * Parses a scenario file, or extracts the scenario from a plan file. Omitted fields get the defaults of the version
+ * that saved the file. A file without a schema is assumed to be handwritten and gets today's defaults.
  *
- * @param catalog with it, machines of a plan that follow from its clusters are left to follow them
- * @throws Error that names the field and what it takes.
+ * @param catalog If it is passed, plan values that equal their derived defaults are omitted, so they stay derived.
+ * @throws Error that names the invalid field and its allowed values
  */
 export function parseScenarioFile(text: string, catalog?: Catalog): OpenedScenario {
   const content = parseJson(jsonInText(text).at(-1) ?? text);
   if (!isObject(content)) throw new Error(`must contain a scenario object, such as {"clusters": 300, ...}`);
+
   const {schema, version, ...rest} = content;
-  if (schema === planSchemaId || schema === firstPlanId) return {input: scenarioOfPlan(rest, catalog)};
+  if (schema === planSchemaId || schema === firstPlanId) return {input: extractPlanScenario(rest, catalog)};
   if (schema !== undefined && schema !== scenarioSchemaId && schema !== firstScenarioId)
     throw new Error(`schema must be ${scenarioSchemaId} or ${planSchemaId}, got ${JSON.stringify(schema)}`);
+
   const input = checkScenario(rest);
   if (schema === firstScenarioId) return {input: applyLegacyDefaults(input, 1)};
   if (schema && version === undefined && catalog) return ofSecond(input, catalog);
@@ -38,21 +42,30 @@ function checkVersion(version: unknown): number {
   throw new Error(`version must be a whole number from 1 to ${VERSION}, got ${JSON.stringify(version)}`);
 }
 
-/** A plan has every field of its time: what it lacks came later. Machines and choices that followed from others do so again. */
-function scenarioOfPlan({scenario, auto}: Readonly<Record<string, unknown>>, catalog?: Catalog): ScenarioInput {
+/**
+ * Extracts the scenario from a plan file and resets derived values to automatic. A plan lists every field that existed
+ * when it was written, so any missing field gets its legacy default.
+ */
+function extractPlanScenario({scenario, auto}: Readonly<Record<string, unknown>>, catalog?: Catalog): ScenarioInput {
   if (!isObject(scenario)) throw new Error("is a plan without a scenario field");
-  const unset = Array.isArray(auto) ? auto.map((name) => [name, "auto"]) : [];
-  const planned = checkScenario({...scenario, ...Object.fromEntries(unset)});
-  const written = applyLegacyDefaults(planned, planned.platform ? 3 : 1);
-  return catalog ? withoutDerivedFields(written, catalog) : written;
+
+  const autoEntries = Array.isArray(auto) ? auto.map((name) => [name, "auto"]) : [];
+  const planned = checkScenario({...scenario, ...Object.fromEntries(autoEntries)});
+  const withDefaults = applyLegacyDefaults(planned, planned.platform ? 3 : 1);
+  return catalog ? withoutDerivedFields(withDefaults, catalog) : withDefaults;
 }
 
-/** @throws Error that names the first field that is wrong, unknown ones included */
+/**
+ * Validates an object as a scenario and returns its normalized fields.
+ *
+ * @throws Error that names the first invalid or unknown field
+ */
 export function checkScenario(object: Readonly<Record<string, unknown>>): ScenarioInput {
   const entries = Object.entries(object).map(([key, value]) => {
     if (!Object.hasOwn(fields, key)) throw new Error(`${JSON.stringify(key)} is not a valid scenario field`);
     return [key, withErrorPrefix(key, () => valueOrThrow(parseValue(fields[key as FieldKey], value)))];
   });
+
   const input: ScenarioInput = Object.fromEntries(entries);
   const problem = scenarioProblem(input);
   if (problem) throw new Error(problemText(problem));
@@ -71,7 +84,11 @@ export interface GrowthFile {
   readonly defaults: ScenarioInput;
 }
 
-/** @throws Error that names the field and what it takes */
+/**
+ * Parses the JSON file that `--growth` names.
+ *
+ * @throws Error that names the invalid field and its allowed values
+ */
 export function parseGrowthFile(text: string): GrowthFile {
   const content = parseJson(jsonInText(text).at(-1) ?? text);
   if (!isObject(content)) throw new Error('must contain growth settings, such as {"clustersPercent": 20, ...}');
@@ -96,55 +113,68 @@ export interface SavedScenario {
   readonly query: string;
 }
 
-/** What a browser has kept: the scenarios, and entries that cannot be read, which are written back as they were. */
+/** The scenarios that are saved in the browser. */
 export interface SavedScenarios {
   readonly scenarios: readonly SavedScenario[];
+  /** The entries that could not be parsed. They are written back unchanged. */
   readonly unread: readonly unknown[];
-  /** What is wrong with the text as a whole; it is then no list to write to. */
+  /** The error message if the stored text as a whole is invalid. The list must then not be overwritten. */
   readonly problem?: string;
 }
 
-const SCHEMA = "headroom.saved/1";
+const SAVED_SCENARIOS_SCHEMA_ID = "headroom.saved/1";
 export const MOST_SAVED = 50;
-const MOST_NAME = 80;
-const MOST_QUERY = 20_000;
+const MAX_SAVED_NAME_LENGTH = 80;
+const MAX_SAVED_QUERY_LENGTH = 20_000;
 
-/** Never throws. */
+/** Parses the list of scenarios in browser storage. It reports invalid text in `problem` instead of throwing. */
 export function parseSaved(text: string): SavedScenarios {
   if (text === "") return {scenarios: [], unread: []};
   const content = tryParseJson(text);
-  if (!isObject(content) || content.schema !== SCHEMA || !Array.isArray(content.scenarios))
-    return {scenarios: [], unread: [], problem: `the saved scenarios are not in the supported format (${SCHEMA})`};
+  if (!isObject(content) || content.schema !== SAVED_SCENARIOS_SCHEMA_ID || !Array.isArray(content.scenarios))
+    return {
+      scenarios: [],
+      unread: [],
+      problem: `the saved scenarios are not in the supported format (${SAVED_SCENARIOS_SCHEMA_ID})`
+    };
   const entries: unknown[] = content.scenarios;
-  return {scenarios: entries.filter(isSaved), unread: entries.filter((entry) => !isSaved(entry))};
+  return {scenarios: entries.filter(isSavedScenario), unread: entries.filter((entry) => !isSavedScenario(entry))};
 }
 
 export function formatSaved({scenarios, unread}: SavedScenarios): string {
-  return JSON.stringify({schema: SCHEMA, scenarios: [...scenarios, ...unread]});
+  return JSON.stringify({schema: SAVED_SCENARIOS_SCHEMA_ID, scenarios: [...scenarios, ...unread]});
 }
 
-/** @throws Error where there are as many as are kept, or the link is too long */
+/**
+ * Returns the saved list with one more scenario under a unique name. An identical entry is not added twice.
+ *
+ * @throws Error if the list is full or the link is too long
+ */
 export function withSaved(saved: SavedScenarios, {name, query}: SavedScenario): SavedScenarios {
   const {scenarios} = saved;
   if (scenarios.some((other) => other.name === name && other.query === query)) return saved;
+
   if (scenarios.length >= MOST_SAVED)
     throw new Error(
       `you have reached the limit of ${MOST_SAVED} saved scenarios. Delete a scenario on the Decision memo page`
     );
-  if (query.length > MOST_QUERY)
-    throw new Error(`the scenario link exceeds ${MOST_QUERY} characters. Save the scenario as a file instead`);
-  const taken = scenarios.map((other) => other.name);
-  return {...saved, scenarios: [...scenarios, {name: freeName(name, taken, MOST_NAME), query}]};
+  if (query.length > MAX_SAVED_QUERY_LENGTH)
+    throw new Error(
+      `the scenario link exceeds ${MAX_SAVED_QUERY_LENGTH} characters. Save the scenario as a file instead`
+    );
+
+  const existingNames = scenarios.map((other) => other.name);
+  return {...saved, scenarios: [...scenarios, {name: freeName(name, existingNames, MAX_SAVED_NAME_LENGTH), query}]};
 }
 
-function isSaved(entry: unknown): entry is SavedScenario {
+function isSavedScenario(entry: unknown): entry is SavedScenario {
   if (!isObject(entry)) return false;
   const {name, query} = entry;
   return (
     typeof name === "string" &&
     name.trim() !== "" &&
-    name.length <= MOST_NAME &&
+    name.length <= MAX_SAVED_NAME_LENGTH &&
     typeof query === "string" &&
-    query.length <= MOST_QUERY
+    query.length <= MAX_SAVED_QUERY_LENGTH
   );
 }

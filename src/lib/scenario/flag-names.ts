@@ -1,11 +1,9 @@
-/**
- * Defines the standard names of flags and flag values whose released names are British or misleading. Help and output
- * show the standard names. The released names keep working, and files and links still use them.
- */
+// Defines the standard names of flags and flag values whose released names are British or misleading. Help and output
+// show the standard names. The released names keep working, and files and links still use them.
 
 import {flagOf, type ScenarioInput} from "./fields.js";
 
-/** Standard flag names, by released name. */
+/** Maps each released flag name to its standard name. */
 const standardFlags: ReadonlyMap<string, string> = new Map([
   ["book", "price-file"],
   ["centralise-metrics", "centralize-metrics"],
@@ -25,25 +23,25 @@ const standardFlags: ReadonlyMap<string, string> = new Map([
   ["upgrade-first", "upgrade-strategy"]
 ]);
 
-/** Standard words, by released word. */
-type Words = Readonly<Record<string, string>>;
+/** Maps each released keyword in a flag value to its standard form. */
+type KeywordMap = Readonly<Record<string, string>>;
 
-const nodeWords: Words = {own: "dedicated"};
-const priceWords: Words = {amortisation: "amortization", licence: "license", utilisation: "utilization"};
+const nodeKeywords: KeywordMap = {own: "dedicated"};
+const priceKeywords: KeywordMap = {amortisation: "amortization", licence: "license", utilisation: "utilization"};
 
-/** The words that have a standard form in the value of a flag, by released flag name. */
-const standardWords: ReadonlyMap<string, Words> = new Map([
-  ["etcd-nodes", nodeWords],
-  ["observability-nodes", nodeWords],
-  ["controller-nodes", nodeWords],
+/** Maps each released flag name to the keywords in its value that have a standard form. */
+const standardKeywords: ReadonlyMap<string, KeywordMap> = new Map([
+  ["etcd-nodes", nodeKeywords],
+  ["observability-nodes", nodeKeywords],
+  ["controller-nodes", nodeKeywords],
   ["connection", {steady: "reliable", unsteady: "intermittent"}],
   ["layout", {multi: "centralized"}],
   ["upgrade-first", {part: "staged"}],
   ["fail-on", {advice: "soft"}],
   ["own-costs", {licences: "licenses"}],
-  ["prices", priceWords],
-  ["confirm-prices", priceWords],
-  ["uncertain", priceWords]
+  ["prices", priceKeywords],
+  ["confirm-prices", priceKeywords],
+  ["uncertain", priceKeywords]
 ]);
 
 /** Returns the standard name of a flag, without hyphens in front, for its released name. */
@@ -58,12 +56,12 @@ export function releasedFlag(flag: string): string {
 
 /** Rewrites the value of a flag with standard words, such as `dedicated` for `own`. */
 export function standardValue(flag: string, value: string): string {
-  return replaceWords(value, Object.entries(standardWords.get(flag) ?? {}));
+  return replaceWords(value, Object.entries(standardKeywords.get(flag) ?? {}));
 }
 
 /** Rewrites the value of a flag with the released words that the parsers expect. */
 export function releasedValue(flag: string, value: string): string {
-  const pairs = Object.entries(standardWords.get(flag) ?? {});
+  const pairs = Object.entries(standardKeywords.get(flag) ?? {});
   return replaceWords(
     value,
     pairs.map(([released, standard]) => [standard, released])

@@ -1,10 +1,12 @@
+// Defines the scenario fields that describe how the fleet grows.
+
 import {choice, decimalFrom, field, toggle, wholeFrom} from "./field-kinds.js";
 
 const rate = decimalFrom(-99, 1_000, "%");
 const modeNames = {compound: "Compound", linear: "Linear", milestones: "Milestones"};
 const formerModeNames = {compound: "by a rate", linear: "by a number", milestones: "by milestones"};
 
-/** How a fleet grows. `to` and `growthPercent` of the fleet are short for the most usual of it, and win over it. */
+/** These fields describe fleet growth. The shorthand fields `to` and `growthPercent` take precedence over them. */
 export const growthFields = {
   mode: field(
     "Growth",
@@ -39,19 +41,20 @@ export const growthFields = {
 
 export type GrowthKey = keyof typeof growthFields;
 
-/** An example to be changed, nobody's figure. */
+/** The default growth rate is a placeholder for users to replace. It has no source. */
 export const ASSUMED_PERCENT = 20;
 
-/** The fields that each mode goes by; all others count in every mode. */
+/** The fields that are specific to each growth mode. All other growth fields apply in every mode. */
 export const fieldsOfMode: Readonly<Record<(typeof growthFields.mode.options)[number], readonly string[]>> = {
   compound: ["clustersPercent", "machinesPercent", "per"],
   linear: ["clustersNumber", "machinesNumber", "per"],
   milestones: ["milestones"]
 };
 
-export const isOfMode = (key: string) => Object.values(fieldsOfMode).some((keys) => keys.includes(key));
+/** Returns whether a field applies only to some growth modes. */
+export const isOfMode = (key: string): boolean => Object.values(fieldsOfMode).some((keys) => keys.includes(key));
 
-/** The field that a setting of growth is, in a file of `--growth` or behind `g.` in a link. */
+/** Returns the scenario field for a key in a `--growth` file or a `g.` link parameter, or `undefined` if unknown. */
 export function growthFieldNamed(name: string): GrowthKey | "purchaseMonths" | undefined {
   return name === "step" ? "purchaseMonths" : Object.hasOwn(growthFields, name) ? (name as GrowthKey) : undefined;
 }

@@ -1,12 +1,14 @@
+// Keeps old links and files producing the same plan by applying the defaults of the version that wrote them.
+
 import type {ScenarioInput} from "./fields.js";
 import {bookOfScenario, buysServers, defaultControlPlaneMachines, scenarioProblem} from "./scenario.js";
 
 /**
- * What a scenario leaves out means what it meant to the version that wrote it. Each line has the defaults that ended with a
- * version, also of fields that came later where their default changes a plan.
+ * Each entry lists the defaults that were retired at the end of one version, starting with version 1. It also covers
+ * fields that were added later, if their new default would change an older plan.
  *
- * Who changes such a default adds a line at the end with what held until then: links and files name the next version from
- * there on. `prices` are those of the server that a price of one's own was for.
+ * To change such a default, append an entry with the old value. New links and files then state the next version.
+ * `prices` describes the server that a user's own server price referred to.
  */
 const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {basis: "larger"}, // 1, from 22 November 2026
@@ -24,62 +26,83 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   },
   {seriesPerCluster: 7_606}, // 3, from 22 December 2026
   {purchaseMonths: 3}, // 4, from 23 December 2026
-  {}, // 5: see below
+  {}, // 5: see getVersion5CapiDefault()
   {startsOnDelivery: false}, // 6, from 25 December 2026
   {controlPlaneMachines: 3} // 7, also for hosted control planes
 ];
 
-/** Up to version 5 these were the newest of their providers, and came with Cluster API v1.14. */
-const onceNewest: Readonly<Record<string, string>> = {aws: "v2.11", gcp: "v1.12"};
+/** Up to version 5, these were the latest provider releases, and they defaulted to Cluster API v1.14. */
+const latestProvidersInVersion5: Readonly<Record<string, string>> = {aws: "v2.11", gcp: "v1.12"};
 
-function capiOfFifth({provider, providerVersion = "newest", capiVersion = "auto"}: ScenarioInput): ScenarioInput {
-  const was = provider && onceNewest[provider];
-  return was && capiVersion === "auto" && [was, "newest"].includes(providerVersion) ? {capiVersion: "v1.14"} : {};
+function getVersion5CapiDefault({
+  provider,
+  providerVersion = "newest",
+  capiVersion = "auto"
+}: ScenarioInput): ScenarioInput {
+  const formerLatest = provider && latestProvidersInVersion5[provider];
+  return formerLatest && capiVersion === "auto" && [formerLatest, "newest"].includes(providerVersion)
+    ? {capiVersion: "v1.14"}
+    : {};
 }
 
-/** The version whose defaults are those of the fields. */
+/** The version number of the current defaults, which new links and files state. */
 export const VERSION = LEGACY_DEFAULTS.length + 1;
 
-/** The days on which the versions ended that did not name themselves. */
+/** The dates on which versions 1 and 2 were replaced. Their links and files state no version. */
 export const endOf = {1: "December 21, 2026", 2: "December 22, 2026"} as const;
 
-const fieldsOfFirstTwo =
+const version2Fields =
   `name clusters machines regions layout managementClusters edition basis etcdMembers rttMs controlPlaneMachines
   hostedControlPlanes hostedFigures tenants ownTenant machineDeployments workersIn classes crsPayloadKB provider providerVersion
   capiVersion shards syncPeriodMin scrapeSeconds prometheusRetentionDays objectRetentionDays resolutions centraliseMetrics
   seriesPerCluster upgradeWindowHours prismConcurrency prismCreateSeconds policyCap ipAddresses provisioningWindowHours priceBook
   commitment architecture managedControlPlane prices ownBook ownCosts regionRtt residency`.split(/\s+/);
 
-/** Who names a field that came later, or none at all, means a later version. */
+/** Returns whether version 1 or 2 could have written a scenario: it is nonempty and uses only fields that they had. */
 export function mayBeOfFirstTwo(input: ScenarioInput): boolean {
   const keys = Object.keys(input);
-  return keys.length > 0 && keys.every((key) => fieldsOfFirstTwo.includes(key));
+  return keys.length > 0 && keys.every((key) => version2Fields.includes(key));
 }
 
-const SERVER = "onprem/server-usd";
+const SERVER_PRICE_ID = "onprem/server-usd";
 
 /** Returns the defaults of a version that differ from today's. */
 export function retiredDefaults(version: number): ScenarioInput {
   return Object.assign({}, ...LEGACY_DEFAULTS.slice(version - 1).reverse());
 }
 
-/** A scenario with what the version that wrote it took for what is left out. */
+/** Fills in omitted fields with the defaults of the given version, if they differ from today's and affect the plan. */
 export function applyLegacyDefaults(input: ScenarioInput, version: number): ScenarioInput {
-  const all = retiredDefaults(version);
-  const {prices: ofServer, seriesPerCluster, purchaseMonths, startsOnDelivery, controlPlaneMachines, ...defaults} = all;
-  const series = input.centraliseMetrics && seriesPerCluster && {seriesPerCluster}; // else nobody counts them
-  const prices = ofServer && input.prices?.[SERVER] !== undefined && {prices: {...ofServer, ...input.prices}};
-  const isOwn = bookOfScenario({...defaults, ...input}) === "onprem";
-  const purchases = isOwn && purchaseMonths && {purchaseMonths}; // clouds sell by the hour
+  const retired = retiredDefaults(version);
+  const {
+    prices: serverSpec,
+    seriesPerCluster,
+    purchaseMonths,
+    startsOnDelivery,
+    controlPlaneMachines,
+    ...defaults
+  } = retired;
+
+  // A legacy default is applied only if it affects this scenario. For example, clouds have no procurement cycle.
+  const series = input.centraliseMetrics && seriesPerCluster && {seriesPerCluster};
+  const prices = serverSpec &&
+    input.prices?.[SERVER_PRICE_ID] !== undefined && {prices: {...serverSpec, ...input.prices}};
+  const isOnPrem = bookOfScenario({...defaults, ...input}) === "onprem";
+  const purchases = isOnPrem && purchaseMonths && {purchaseMonths};
   const start = startsOnDelivery === false && buysServers({...defaults, ...input}) && {startsOnDelivery};
-  const capi = version <= 5 && capiOfFifth(input);
+  const capi = version <= 5 && getVersion5CapiDefault(input);
   const controlPlane = controlPlaneMachines && defaultControlPlaneMachines(input) === 0 && {controlPlaneMachines};
-  const whole = {...defaults, ...series, ...purchases, ...start, ...controlPlane, ...input, ...prices, ...capi};
-  return scenarioProblem(whole) ? {...whole, capiVersion: input.capiVersion ?? "auto"} : whole; // version 1 took any pair
+  const merged = {...defaults, ...series, ...purchases, ...start, ...controlPlane, ...input, ...prices, ...capi};
+
+  // Version 1 accepted any combination of provider and Cluster API versions, including some that are now invalid.
+  return scenarioProblem(merged) ? {...merged, capiVersion: input.capiVersion ?? "auto"} : merged;
 }
 
-/** Own hardware for who names its prices, also where the machines are those of a cloud; else the same scenario. */
+/**
+ * Selects the on-premises price book for a cloud scenario that overrides an on-premises price and sets no price book.
+ * Any other scenario is returned as the same object.
+ */
 export function withOwnBook(input: ScenarioInput): ScenarioInput {
-  const isOwn = !input.priceBook && Object.keys(input.prices ?? {}).some((id) => id.startsWith("onprem/"));
-  return isOwn && bookOfScenario(input) !== "onprem" ? {...input, priceBook: "onprem"} : input;
+  const impliesOnPrem = !input.priceBook && Object.keys(input.prices ?? {}).some((id) => id.startsWith("onprem/"));
+  return impliesOnPrem && bookOfScenario(input) !== "onprem" ? {...input, priceBook: "onprem"} : input;
 }

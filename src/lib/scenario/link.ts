@@ -1,3 +1,5 @@
+// Converts scenarios to and from the query string of a link, including links that earlier releases wrote.
+
 import {priceBookNames} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {shortDate} from "../text/dates.js";
@@ -12,23 +14,32 @@ import {formatMilestones} from "./milestones.js";
 import {type Checked, formatAmounts, formatClasses, formatRegions, parseField} from "./parse.js";
 import {bookOfScenario, changedFields, completeScenario, problemText, scenarioProblem} from "./scenario.js";
 
+/** A scenario that was read from a link or file. */
 export interface OpenedScenario {
   readonly input: ScenarioInput;
-  /** What else it may mean, where nothing says which version wrote it and that makes a difference. */
+  /** Other plausible interpretations, such as older defaults if the link or file does not state its version. */
   readonly readings?: readonly Reading[];
 }
 
-/** `note` says when it is the right one and what differs; `take` is its button, and `written` the field of a file that says so. */
-export type Reading = ReturnType<typeof olderReading>[number];
+/** An alternative interpretation of a link or file, which the user can choose instead. */
+export interface Reading {
+  readonly input: ScenarioInput;
+  /** The message that says when this interpretation applies and what differs. */
+  readonly note: string;
+  /** The label of the button that selects this interpretation. */
+  readonly take: string;
+  /** The JSON property that selects this interpretation in a scenario file. */
+  readonly written: string;
+}
 
-/** A scenario from a link, with one sentence for everything in the link that could not be used as it stands. */
+/** A scenario parsed from a link, with one message for each parameter that was ignored or corrected. */
 export interface FromLink extends OpenedScenario {
   readonly problems: readonly string[];
 }
 
 /**
- * Formats a scenario as a query that names its defaults version and leaves those defaults out. It is never empty, because an
- * address without a query opens an example. The basis is always there, because the first versions recognize a link by it.
+ * Formats a scenario as a query string that states the defaults version and omits default values. The query is never
+ * empty, because a URL without one opens an example. It always has `basis`, by which early releases recognize a link.
  */
 export function formatLink(input: ScenarioInput, catalog: Catalog): string {
   const changed = {basis: fields.basis.default, ...changedFields(input, catalog)};
@@ -38,6 +49,7 @@ export function formatLink(input: ScenarioInput, catalog: Catalog): string {
   return `?${parameters.join("&")}&v=${VERSION}`;
 }
 
+/** Formats a field's value in the syntax of links and flags. */
 export function fieldText(key: FieldKey, input: ScenarioInput): string {
   if (key === "classes") return formatClasses(input.classes ?? []);
   if (key === "environments") return formatEnvironments(input.environments ?? []);
@@ -49,134 +61,170 @@ export function fieldText(key: FieldKey, input: ScenarioInput): string {
   return key === "regions" ? formatRegions(input.regions ?? fields.regions.default) : String(input[key]);
 }
 
-/** The same as people write it, where a field has words for that: "4 hosts, 16 cores, 64 GiB". */
+/** Formats a field's value as a user would type it, such as "4 hosts, 16 cores, 64 GiB" instead of key:number pairs. */
 export function typedText(key: FieldKey, input: ScenarioInput): string {
   const field: Field = fields[key];
   if (field.type !== "amounts" || !field.spoken) return fieldText(key, input);
-  const words = Object.entries(field.spoken);
-  const said = (size: Amounts) =>
-    words.flatMap(([name, [unit]]) => (size[name] === undefined ? [] : formatQuantity(size[name], unit, String)));
+  const units = Object.entries(field.spoken);
+  const formatSize = (size: Amounts) =>
+    units.flatMap(([name, [unit]]) => (size[name] === undefined ? [] : formatQuantity(size[name], unit, String)));
   return sizesIn((input[key] ?? {}) as Amounts)
-    .map((size) => said(size).join(", "))
+    .map((size) => formatSize(size).join(", "))
     .join("; ");
 }
 
-/** Keeps what is legal in a query readable: commas, colons and at signs of regions. */
+/** URL-encodes a value, but keeps commas, colons, at signs and slashes readable because a query allows them. */
 function encode(text: string): string {
   return encodeURIComponent(text)
     .replace(/%(2C|3A|40|2F)/g, decodeURIComponent)
     .replace(/%20/g, "+");
 }
 
-/** Never throws. Numbers outside their range are taken to its end, everything else falls back. */
+/** Parses a query string and never throws. Out-of-range numbers are clamped, and other invalid values use defaults. */
 export function parseLink(query: string, catalog: Catalog): FromLink {
-  const {input, problems, readings} = parseFields(query, catalog);
-  const keyOf = (name: string) => growthFieldNamed(name.slice(2));
-  const old = parametersOf(query).filter(
-    ([name, text]) => name.startsWith("g.") && keyOf(name) && `${name}=${text}` !== "g.step=auto"
+  const {input, problems, readings: alternatives} = parseFields(query, catalog);
+
+  const findKey = (name: string) => growthFieldNamed(name.slice(2));
+  const growthParameters = parametersOf(query).filter(
+    ([name, text]) => name.startsWith("g.") && findKey(name) && `${name}=${text}` !== "g.step=auto"
   );
-  const {input: growth, problems: wrong} = readParameters(old, "growth", keyOf, parseParameter);
-  const grown = readings?.map((reading) => ({...reading, input: {...reading.input, ...growth}}));
-  return {input: {...input, ...growth}, problems: [...problems, ...wrong], ...(grown && {readings: grown})};
+  const {input: growth, problems: growthProblems} = readParameters(growthParameters, "growth", findKey, parseParameter);
+
+  const withGrowth = alternatives?.map((alternative) => ({...alternative, input: {...alternative.input, ...growth}}));
+  return {
+    input: {...input, ...growth},
+    problems: [...problems, ...growthProblems],
+    ...(withGrowth && {readings: withGrowth})
+  };
 }
 
-/** Without growth behind `g.`, which every version has written and so says nothing of which one did. */
+/** Parses all parameters except the `g.` growth settings, which every release wrote and so do not reveal a version. */
 function parseFields(query: string, catalog: Catalog): FromLink {
-  const own = parametersOf(query).filter(([name]) => !isPageParameter(name) && name !== "v");
-  const {input, problems} = readParameters(own, "a scenario", fieldNamed, parseParameter);
+  const parameters = parametersOf(query).filter(([name]) => !isPageParameter(name) && name !== "v");
+  const {input, problems} = readParameters(parameters, "a scenario", fieldNamed, parseParameter);
+
   const version = new URLSearchParams(query).get("v");
-  const isKnown = version !== null && /^\d+$/.test(version) && Number(version) >= 1 && Number(version) <= VERSION;
-  if (version !== null && !isKnown)
+  const isKnownVersion =
+    version !== null && /^\d+$/.test(version) && Number(version) >= 1 && Number(version) <= VERSION;
+  if (version !== null && !isKnownVersion)
     problems.push(`v must be a version from 1 to ${VERSION}, got ${quoted(version, 40)}. Using the current defaults`);
-  const settled = settle(input, problems, catalog);
-  if (isKnown) return {...settled, input: applyLegacyDefaults(settled.input, Number(version))};
-  return {...settled, ...(namesBasis(query) ? ofSecond : ofFirst)(settled.input, catalog)};
+
+  const resolved = resolveConflicts(input, problems, catalog);
+  if (isKnownVersion) return {...resolved, input: applyLegacyDefaults(resolved.input, Number(version))};
+  return {...resolved, ...(namesBasis(query) ? ofSecond : interpretAsCurrentOrVersion1)(resolved.input, catalog)};
 }
 
 /**
- * A link that was kept, or is part of a comparison: a program wrote it, and not somebody who left out what is usual today.
- * Without a basis it was the first version.
+ * Parses a link that Headroom itself wrote, such as a saved scenario or one side of a comparison. If such a link has
+ * neither a basis nor a version, the first release wrote it, and that release's defaults apply.
  */
 export function parseStoredLink(query: string, catalog: Catalog): FromLink {
   const link = parseLink(query, catalog);
-  const isFirst = !namesBasis(query) && !new URLSearchParams(query).has("v") && mayBeOfFirstTwo(link.input);
-  return isFirst ? {input: applyLegacyDefaults(link.input, 1), problems: link.problems} : link;
+  const isVersion1 = !namesBasis(query) && !new URLSearchParams(query).has("v") && mayBeOfFirstTwo(link.input);
+  return isVersion1 ? {input: applyLegacyDefaults(link.input, 1), problems: link.problems} : link;
 }
 
 export function namesBasis(query: string): boolean {
   return parametersOf(query).some(([name]) => fieldNamed(name) === "basis");
 }
 
-/** A link that says nothing of a version was typed by somebody who means today's defaults, or written by the first version. */
-const ofFirst = (given: ScenarioInput, catalog: Catalog) => withReadings(given, olderReading(given, given, 1, catalog));
+/** Interprets a link without a version or basis using today's defaults, and offers version 1 as an alternative. */
+const interpretAsCurrentOrVersion1 = (original: ScenarioInput, catalog: Catalog) =>
+  withReadings(original, listLegacyAlternatives(original, original, 1, catalog));
 
-/** Links with a basis and files of the second schema that name no version were written by the second or the third. */
-export function ofSecond(given: ScenarioInput, catalog: Catalog): OpenedScenario {
-  const input = applyLegacyDefaults(given, 3);
-  return withReadings(input, olderReading(given, input, 2, catalog));
+/**
+ * Interprets an unversioned link with a basis, or an unversioned schema 2 file. Version 2 or 3 wrote it, so the version
+ * 3 defaults apply and version 2 is offered as an alternative.
+ */
+export function ofSecond(original: ScenarioInput, catalog: Catalog): OpenedScenario {
+  const input = applyLegacyDefaults(original, 3);
+  return withReadings(input, listLegacyAlternatives(original, input, 2, catalog));
 }
 
-/** A price of own servers stays in a scenario whose provider is changed to a cloud: it alone does not mean own hardware. */
+/**
+ * Attaches alternative interpretations to a scenario. A cloud scenario that overrides an on-premises price gets
+ * on-premises pricing only as an alternative, because the override may be left over from another provider.
+ */
 export function withReadings(input: ScenarioInput, older: readonly Reading[] = []): OpenedScenario {
-  const own = withOwnBook(input);
+  const onPremInput = withOwnBook(input);
   const note = `This plan uses ${priceBookNames[bookOfScenario(input)]} prices, but it also overrides an on-premises price`;
-  const atOwnPrices = {input: own, note, take: "Use on-premises prices", written: '"priceBook": "onprem"'};
-  const readings = [...(own === input ? [] : [atOwnPrices]), ...older];
-  return readings.length ? {input, readings} : {input};
+  const onPremAlternative: Reading = {
+    input: onPremInput,
+    note,
+    take: "Use on-premises prices",
+    written: '"priceBook": "onprem"'
+  };
+  const alternatives = [...(onPremInput === input ? [] : [onPremAlternative]), ...older];
+  return alternatives.length ? {input, readings: alternatives} : {input};
 }
 
-/** What older defaults change most in a plan. */
-const weightyFields = ["basis", "platform", "headroomPercent", "hosts", "priceBook"] as const;
+/** These are the fields whose legacy defaults change a plan the most. */
+const highImpactFields = ["basis", "platform", "headroomPercent", "hosts", "priceBook"] as const;
 
-/** What one of the first two versions meant by it, where it can be theirs and that is another plan than `newer`. */
-function olderReading(given: ScenarioInput, newer: ScenarioInput, version: 1 | 2, catalog: Catalog) {
-  const input = applyLegacyDefaults(given, version);
-  const [now, then] = [completeScenario(newer, catalog), completeScenario(input, catalog)];
-  const differing = weightyFields.filter((key) => now[key] !== then[key]);
-  if (!differing.length || !mayBeOfFirstTwo(given)) return [];
-  const taken = differing.map((key) => `${fields[key].label}: ${shownValue(key, then)}`).join(", ");
-  const note = `If this plan was created before ${endOf[version]}, it used different defaults (${taken})`;
+/** Returns the scenario as version 1 or 2 meant it, if that version could have written it and the plan would differ. */
+function listLegacyAlternatives(
+  original: ScenarioInput,
+  newer: ScenarioInput,
+  version: 1 | 2,
+  catalog: Catalog
+): Reading[] {
+  const input = applyLegacyDefaults(original, version);
+  const current = completeScenario(newer, catalog);
+  const legacy = completeScenario(input, catalog);
+  const differing = highImpactFields.filter((key) => current[key] !== legacy[key]);
+  if (!differing.length || !mayBeOfFirstTwo(original)) return [];
+
+  const differences = differing.map((key) => `${fields[key].label}: ${shownValue(key, legacy)}`).join(", ");
+  const note = `If this plan was created before ${endOf[version]}, it used different defaults (${differences})`;
   return [{input, note, take: "Use the older defaults", written: `"version": ${version}`}];
 }
 
 function parseParameter(key: FieldKey, text: string): Checked {
   const checked = parseField(fields[key], text, "link");
-  // the least number of machines is that of the clusters: below it the default is the better guess
-  const isShort = key === "machines" && "problem" in checked && checked.nearest === fields.machines.min;
-  return isShort ? {problem: checked.problem} : checked;
+  // The real minimum is the cluster count, so the default is a better guess than clamping to the field's minimum.
+  const isBelowMinimum = key === "machines" && "problem" in checked && checked.nearest === fields.machines.min;
+  return isBelowMinimum ? {problem: checked.problem} : checked;
 }
 
-/** Takes out what does not hold together: the rest is right field by field. */
-function settle(input: ScenarioInput, problems: readonly string[], catalog: Catalog): FromLink {
+/** Drops fields that conflict with others, one at a time, until the scenario is valid, and reports each one. */
+function resolveConflicts(input: ScenarioInput, problems: readonly string[], catalog: Catalog): FromLink {
   const problem = scenarioProblem(input);
   if (!problem) return {input, problems};
   const key = problem.field;
   const {[key]: _, ...rest} = input;
-  const used = completeScenario(rest, catalog)[key];
-  const instead = key === "classes" ? "a single cluster size" : typeof used === "object" ? "the default" : used;
-  return settle(rest, [...problems, `${problemText(problem)}. Using ${instead} instead`], catalog);
+  const fallback = completeScenario(rest, catalog)[key];
+  const fallbackText =
+    key === "classes" ? "a single cluster size" : typeof fallback === "object" ? "the default" : fallback;
+  return resolveConflicts(rest, [...problems, `${problemText(problem)}. Using ${fallbackText} instead`], catalog);
 }
 
-/** What belongs to a page and not to the scenario begins with a letter and a dot, as in "w.nodes". */
+/** Returns whether a parameter belongs to a page instead of the scenario. Such names have a prefix, as in "w.nodes". */
 const isPageParameter = (name: string) => /^[a-z]\./.test(name);
 
-export const parametersOf = (query: string) => [...new URLSearchParams(query)];
+export const parametersOf = (query: string): [name: string, value: string][] => [...new URLSearchParams(query)];
+
+/** The field values read from link parameters, with one message for each parameter that was ignored or corrected. */
+export interface ParsedLinkParameters<Input = Record<string, unknown>> {
+  readonly input: Input;
+  readonly problems: string[];
+}
 
 /**
- * Never throws. A message names a field by its key, or by its parameter where `prefix` stands before that.
+ * Parses link parameters into field values, reporting unknown, repeated and invalid parameters instead of throwing.
  *
- * @param subject whose fields they are, as in "is not a valid setting for a scenario"
+ * @param subject The owner of the fields, as in "is not a valid setting for a scenario".
+ * @param prefix The text that precedes a field's key in messages, such as "w.".
  */
 export function readParameters<Key extends string>(
   parameters: readonly (readonly [name: string, text: string])[],
   subject: string,
-  keyOf: (name: string) => Key | undefined,
+  findKey: (name: string) => Key | undefined,
   parse: (key: Key, text: string) => Checked,
   prefix = ""
-) {
+): ParsedLinkParameters {
   const input: Record<string, unknown> = {};
   const problems = parameters.flatMap(([name, text]) => {
-    const key = keyOf(name);
+    const key = findKey(name);
     if (!key) return `${quoted(name, 40)} is not a valid setting for ${subject} and was ignored`;
     if (key in input) return `${prefix}${key} appears more than once. Using the first value`;
     const checked = parse(key, text);
@@ -187,12 +235,12 @@ export function readParameters<Key extends string>(
   return {input, problems};
 }
 
-/** The parameters of pages in a query, as they were written: "w.nodes=500", or "". */
+/** Returns the page-specific parameters of a query unchanged, such as "w.nodes=500", or "" if there are none. */
 export function pageParametersOf(query: string): string {
   return query
     .replace(/^\?/, "")
     .split("&")
-    .filter((part) => isPageParameter(part) && !part.startsWith("g."))
+    .filter((parameter) => isPageParameter(parameter) && !parameter.startsWith("g."))
     .join("&");
 }
 
@@ -201,21 +249,24 @@ export function withPageParameters(link: string, parameters: string): string {
   return link ? `${link}&${parameters}` : `?${parameters}`;
 }
 
-/** A value as it is read, with its unit where the label does not say it: "5 min", "yes", "36 edge (1 machine each)". */
+/** Formats a field's value for display, adding the unit if the label lacks it: "5 min", "yes" or "36 edge (…)". */
 export function shownValue(key: FieldKey, input: ScenarioInput): string {
-  const [field, value]: [Field, unknown] = [fields[key], input[key]];
-  if (key === "milestones") return formatList((input.milestones ?? []).map(milestoneText));
-  if (key === "classes") return formatList((input.classes ?? []).map(classText));
+  const field: Field = fields[key];
+  const value: unknown = input[key];
+  if (key === "milestones") return formatList((input.milestones ?? []).map(describeMilestone));
+
+  if (key === "classes") return formatList((input.classes ?? []).map(describeProfile));
   if (field.type === "choice") return optionText(field, String(value));
   if (typeof value === "boolean") return value ? "yes" : "no";
   if (typeof value === "number")
     return formatQuantity(value, fieldName(field) === field.label ? "" : (field.unit ?? ""));
-  if (field.type === "amounts" && field.unit) return formatList(amountsOf(value as Amounts | undefined, field.unit));
+  if (field.type === "amounts" && field.unit)
+    return formatList(formatNamedAmounts(value as Amounts | undefined, field.unit));
   return typedText(key, input);
 }
 
 /** Formats each amount with its name and unit: "licenses $5,000/month". */
-function amountsOf(amounts: Amounts = {}, unit: string): string[] {
+function formatNamedAmounts(amounts: Amounts = {}, unit: string): string[] {
   return Object.entries(amounts).map(([name, value]) =>
     unit === "USD/month"
       ? `${name.replaceAll("-", " ").replace("licences", "licenses")} ${formatUsd(value)}/month`
@@ -223,12 +274,12 @@ function amountsOf(amounts: Amounts = {}, unit: string): string[] {
   );
 }
 
-export function optionText({words}: Extract<Field, {type: "choice"}>, option: string): string {
-  return words?.[option] ?? option;
+export function optionText({words: labels}: Extract<Field, {type: "choice"}>, option: string): string {
+  return labels?.[option] ?? option;
 }
 
-const milestoneText = ({date, clusters}: Milestone) => `${formatCount(clusters, "clusters")} by ${shortDate(date)}`;
+const describeMilestone = ({date, clusters}: Milestone) => `${formatCount(clusters, "clusters")} by ${shortDate(date)}`;
 
-function classText({name, clusters, controlPlaneMachines, workers}: ClusterClass): string {
+function describeProfile({name, clusters, controlPlaneMachines, workers}: ClusterClass): string {
   return `${formatNumber(clusters)} ${name} (${formatCount(controlPlaneMachines + workers, "machines")} each)`;
 }

@@ -1,42 +1,46 @@
+// Reads growth milestones from a pasted or uploaded table.
+
 import {formatList} from "../text/format.js";
 import {columnName, numbersIn, readTextTable, type TableForm, type TableRow, withoutTotals} from "../text/tables.js";
 import {fromDrafts, MOST_MILESTONES, milestoneColumns, type ReadMilestones} from "./milestones.js";
 
-/** Machines follow the clusters where they are not given. */
-const needed = ["date", "clusters"] as const;
+/** The machines column is optional, because the machine count can be derived from the cluster count. */
+const requiredColumns = ["date", "clusters"] as const;
 
 export const milestonesForm: TableForm = {
   columns: formatList(milestoneColumns),
-  isHeader: (names) => needed.every((column) => names.includes(column)),
+  isHeader: (names) => requiredColumns.every((column) => names.includes(column)),
   dates: "date",
   most: 2 * MOST_MILESTONES
 };
 
 /**
- * Reads a table as a spreadsheet copies it (tabs) or as CSV (commas or semicolons): date, clusters, machines. Where a line
- * has those names they may stand in any order, with other columns beside them and a title above, which are left out
- * like empty lines. Never throws.
+ * Parses a CSV or tab-separated table with the columns date, clusters and machines, and never throws. If the table has
+ * a header, the columns may be in any order, and other columns and any title above the header are ignored.
  */
 export function readMilestones(text: string): ReadMilestones {
-  const {header, filled, separator, problem} = readTextTable(text, milestonesForm);
+  const {header, filled: bodyRows, separator, problem} = readTextTable(text, milestonesForm);
   if (problem) return {problem};
-  const missing = header ? [] : missingOf(filled[0]);
+
+  const missing = header ? [] : findMissingColumns(bodyRows[0]);
   if (missing.length)
     return {
-      problem: `${filled[0]?.place}: the header must include the columns ${formatList(needed)} (missing: ${missing.join(", ")})`
+      problem: `${bodyRows[0]?.place}: the header must include the columns ${formatList(requiredColumns)} (missing: ${missing.join(", ")})`
     };
+
   const names = header?.cells.map(columnName);
-  const places = milestoneColumns.map((column) => names?.indexOf(column) ?? -1);
-  const named = ({place, cells}: TableRow) => ({place, cells: places.map((at) => cells[at] ?? "")});
-  const {parts, notes} = withoutTotals(names ? filled.map(named) : filled, 0, [1, 2]);
-  const counts = parts.flatMap(({cells}) => cells.slice(1, milestoneColumns.length));
-  const read = fromDrafts(parts, numbersIn(counts, separator));
-  return notes.length ? {...read, notes} : read;
+  const columnIndexes = milestoneColumns.map((column) => names?.indexOf(column) ?? -1);
+  const reorderCells = ({place, cells}: TableRow) => ({place, cells: columnIndexes.map((index) => cells[index] ?? "")});
+  const {parts: dataRows, notes} = withoutTotals(names ? bodyRows.map(reorderCells) : bodyRows, 0, [1, 2]);
+
+  const counts = dataRows.flatMap(({cells}) => cells.slice(1, milestoneColumns.length));
+  const parsed = fromDrafts(dataRows, numbersIn(counts, separator));
+  return notes.length ? {...parsed, notes} : parsed;
 }
 
-function missingOf(first: TableRow | undefined): string[] {
+function findMissingColumns(first: TableRow | undefined): string[] {
   const names = first?.cells.map((cell) => cell.toLowerCase()) ?? [];
   return milestoneColumns.some((column) => names.includes(column))
-    ? needed.filter((column) => !names.includes(column))
+    ? requiredColumns.filter((column) => !names.includes(column))
     : [];
 }

@@ -1,34 +1,39 @@
+// Presents the provider and its managed Kubernetes settings as a single "Runs on" choice.
+
 import {factsOf, providers} from "../catalog/vocabulary.js";
 import {optionNamed} from "../text/parse.js";
 import type {Scenario, ScenarioInput} from "./fields.js";
 
-/** What a fleet runs on, as one choice: a provider, or a cloud with its managed Kubernetes, such as "Azure with AKS". */
+/** An infrastructure option for a fleet: a provider, or a cloud with managed Kubernetes, such as "Azure with AKS". */
 export interface RunsOn {
   readonly id: string;
   readonly name: string;
   readonly input: ScenarioInput;
 }
 
-/** The cloud runs the pools of workers and every control plane, that of the management cluster too. */
+/** With these settings, the cloud runs the node pools and every control plane, including the management cluster's. */
 const allManaged = {workersIn: "managed-pools", controlPlaneMachines: 0, managedControlPlane: true} as const;
 
 export const runsOnChoices: readonly RunsOn[] = providers.flatMap((provider) => {
   const {name, managedService: service} = factsOf(provider);
-  const plain = {id: provider, name, input: {provider}};
-  if (!service) return [plain];
-  return [plain, {id: service.toLowerCase(), name: `${name} with ${service}`, input: {provider, ...allManaged}}];
+  const selfManaged = {id: provider, name, input: {provider}};
+  if (!service) return [selfManaged];
+  return [selfManaged, {id: service.toLowerCase(), name: `${name} with ${service}`, input: {provider, ...allManaged}}];
 });
 
-/** The choice that a scenario has all of. Classes of clusters name their control-plane machines themselves. */
+/** Returns the most specific option that matches a scenario. Profiles set their own control plane machine counts. */
 export function runsOn(scenario: Scenario): RunsOn {
-  const had: Readonly<Record<string, unknown>> = {
+  const settings: Readonly<Record<string, unknown>> = {
     ...scenario,
     ...(scenario.classes.length && {controlPlaneMachines: 0})
   };
-  const found = runsOnChoices.findLast(({input}) => Object.entries(input).every(([key, value]) => had[key] === value));
+  const found = runsOnChoices.findLast(({input}) =>
+    Object.entries(input).every(([key, value]) => settings[key] === value)
+  );
   if (!found) throw new Error(`no option matches the provider ${scenario.provider}`);
   return found;
 }
 
-/** The choice that somebody means by "aks" or "Azure with AKS". */
-export const runsOnNamed = (text: string) => runsOnChoices.find(({id, name}) => optionNamed(text, [id, name]));
+/** Finds an infrastructure option by ID or name, such as "aks" or "Azure with AKS", or returns `undefined`. */
+export const runsOnNamed = (text: string): RunsOn | undefined =>
+  runsOnChoices.find(({id, name}) => optionNamed(text, [id, name]));

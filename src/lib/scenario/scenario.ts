@@ -1,3 +1,5 @@
+// Completes a scenario with its defaults, validates the rules that span several fields, and resolves versions.
+
 import {sum} from "d3-array";
 import {bookOf, type PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
@@ -15,7 +17,7 @@ import {
 } from "./fields.js";
 import {sumOfClasses} from "./parse.js";
 
-/** Machines of a fleet for which none are set: the guide's density times the clusters. */
+/** Returns the default machine count for a fleet: the cluster count times the guide's machines per cluster. */
 export function defaultMachines(clusters: number, catalog: Catalog): number {
   const density = catalog.rules.find(({id}) => id === "machines-per-cluster");
   if (!density) throw new Error("rules.csv: machines-per-cluster is missing");
@@ -23,35 +25,38 @@ export function defaultMachines(clusters: number, catalog: Catalog): number {
 }
 
 /**
- * Fills in the defaults. More clusters than machines raise the machines: each cluster has at least one. Where classes
- * are given, clusters and machines are their sums. Rules about regions that the fleet does not have do not count.
+ * Fills in the default of every omitted field. The machine count is raised to at least the cluster count, and cluster
+ * profiles override both counts. Settings that refer to unknown regions or profiles are dropped.
  */
-export function completeScenario(given: ScenarioInput, catalog: Catalog): Scenario {
-  const input = withKnownPlaces(withoutUnknownRegions(given));
-  const complete = Object.assign(filled(input), choicesOf(input));
+export function completeScenario(original: ScenarioInput, catalog: Catalog): Scenario {
+  const input = withoutUnknownEnvironmentReferences(withoutUnknownRegions(original));
+  const complete = Object.assign(fillDefaults(input), resolveDerivedChoices(input));
   if (input.classes?.length) return {...complete, ...sumOfClasses(input.classes)} as Scenario;
-  const clusters = input.clusters ?? defaultClusters(input);
+
+  const clusters = input.clusters ?? getDefaultClusterCount(input);
   const machines = Math.max(clusters, input.machines ?? defaultMachines(clusters, catalog));
   const controlPlaneMachines = input.controlPlaneMachines ?? defaultControlPlaneMachines(input);
   return {...complete, clusters, machines, controlPlaneMachines} as Scenario;
 }
 
-/** Returns the control plane machines per cluster if the user sets none: 0 for hosted control planes. Classes set their own. */
+/** Returns the default control plane machines per cluster, which is 0 for hosted control planes without profiles. */
 export function defaultControlPlaneMachines({hostedControlPlanes = "managed", classes = []}: ScenarioInput): number {
   return hostedControlPlanes === "managed" || classes.length ? fields.controlPlaneMachines.default : 0;
 }
 
-/** Environments that are given in clusters add up to the fleet, unless its size is set. */
-const defaultClusters = ({environments = []}: ScenarioInput) =>
+/** Returns the default fleet size, which is the environments' total if they are sized by cluster count. */
+const getDefaultClusterCount = ({environments = []}: ScenarioInput) =>
   sum(environments, ({clusters}) => clusters) || fields.clusters.default;
 
-export const bookOfScenario = (input: ScenarioInput): PriceBookId => choicesOf(input).priceBook;
+/** Returns the price book that a scenario uses, resolving "auto" from its provider. */
+export const bookOfScenario = (input: ScenarioInput): PriceBookId => resolveDerivedChoices(input).priceBook;
 
-export const buysServers = (input: ScenarioInput) =>
-  bookOfScenario(input) === "onprem" && choicesOf(input).hosts === "new";
+/** Returns whether a scenario runs on-premises on newly purchased servers. */
+export const buysServers = (input: ScenarioInput): boolean =>
+  bookOfScenario(input) === "onprem" && resolveDerivedChoices(input).hosts === "new";
 
-/** Choices that follow the provider until they are set. */
-function choicesOf({
+/** Resolves the fields whose "auto" value depends on the provider. */
+function resolveDerivedChoices({
   provider = fields.provider.default,
   providerVersion = fields.providerVersion.default,
   capiVersion,
@@ -72,49 +77,54 @@ const defaults: Readonly<Record<string, unknown>> = Object.fromEntries(
   fieldKeys.map((key) => [key, fields[key].default])
 );
 
-function filled(input: ScenarioInput): Record<string, unknown> {
+function fillDefaults(input: ScenarioInput): Record<string, unknown> {
   const scenario = {...defaults};
   for (const key of fieldKeys) if (input[key] !== undefined) scenario[key] = input[key];
   return scenario;
 }
 
-/** Machines that follow from the clusters do so again when these change, as do prices that follow from the provider. */
+/** Removes fields that equal their derived defaults, so that they follow later changes to the fleet or provider. */
 export function withoutDerivedFields(planned: ScenarioInput, catalog: Catalog): ScenarioInput {
   const {clusters, machines, classes, provider, providerVersion} = planned;
-  const derived = choicesOf({...(provider && {provider}), ...(providerVersion && {providerVersion})});
-  const followed: FieldKey[] = derivedChoices.filter((key) => planned[key] === derived[key]);
-  if (planned.controlPlaneMachines === defaultControlPlaneMachines(planned)) followed.push("controlPlaneMachines");
-  const free = followed.length ? without(planned, followed) : planned;
-  if (clusters === undefined || classes?.length) return free;
-  return machines === defaultMachines(clusters, catalog) ? without(free, ["machines"]) : free;
+  const derived = resolveDerivedChoices({...(provider && {provider}), ...(providerVersion && {providerVersion})});
+  const derivedKeys: FieldKey[] = derivedChoices.filter((key) => planned[key] === derived[key]);
+  if (planned.controlPlaneMachines === defaultControlPlaneMachines(planned)) derivedKeys.push("controlPlaneMachines");
+
+  const remaining = derivedKeys.length ? omitFields(planned, derivedKeys) : planned;
+  if (clusters === undefined || classes?.length) return remaining;
+  return machines === defaultMachines(clusters, catalog) ? omitFields(remaining, ["machines"]) : remaining;
 }
 
-/** What is wrong with a field. The message stands after its name, be that of a flag, a link or a file: "must be ...". */
+/** A validation error for one field. The message is phrased to follow the field or flag name: "must be ...". */
 export interface FieldProblem {
   readonly field: FieldKey;
   readonly message: string;
 }
 
-export const problemText = ({field, message}: FieldProblem) => `${field} ${message}`;
+export const problemText = ({field, message}: FieldProblem): string => `${field} ${message}`;
 
+/** Returns the first conflict between the fields of a scenario, or `undefined` if there is none. */
 export function scenarioProblem(input: ScenarioInput): FieldProblem | undefined {
-  const {clusters = defaultClusters(input), machines, classes = []} = input;
-  const isShort = !classes.length && machines !== undefined && machines < clusters;
-  if (isShort)
+  const {clusters = getDefaultClusterCount(input), machines, classes = []} = input;
+  const hasTooFewMachines = !classes.length && machines !== undefined && machines < clusters;
+  if (hasTooFewMachines)
     return {field: "machines", message: `must be at least the number of clusters (${clusters}), got ${machines}`};
+
   return (
-    (classes.length ? classesDisagree(input) : undefined) ??
-    providerVersionProblem(input) ??
-    placesProblem(input) ??
-    environmentsProblem(input) ??
-    ownHostsProblem(input)
+    (classes.length ? findProfileTotalProblem(input) : undefined) ??
+    findProviderVersionProblem(input) ??
+    findRegionReferenceProblem(input) ??
+    findEnvironmentReferenceProblem(input) ??
+    findExistingHostsProblem(input)
   );
 }
 
-function environmentsProblem(input: ScenarioInput): FieldProblem | undefined {
+function findEnvironmentReferenceProblem(input: ScenarioInput): FieldProblem | undefined {
   for (const key of ["regions", "classes"] as const) {
     const known = (input[key] ?? fields[key].default).map(({name}) => name);
-    const unknown = input.environments?.flatMap((one) => one[key] ?? []).find((name) => !known.includes(name));
+    const unknown = input.environments
+      ?.flatMap((environment) => environment[key] ?? [])
+      .find((name) => !known.includes(name));
     const noun = key === "classes" ? "cluster profiles" : key;
     const message = `must refer to the fleet's ${noun} (${known.join(", ") || "none are defined"}), got "${unknown}"`;
     if (unknown !== undefined) return {field: "environments", message};
@@ -122,165 +132,176 @@ function environmentsProblem(input: ScenarioInput): FieldProblem | undefined {
   return undefined;
 }
 
-/** An environment whose regions or classes are gone is like the rest of the fleet. */
-function withKnownPlaces(input: ScenarioInput): ScenarioInput {
-  if (!input.environments?.length || !environmentsProblem(input)) return input;
-  const known = (key: "regions" | "classes", names: readonly string[] = []) => {
-    const kept = names.filter((name) => (input[key] ?? fields[key].default).some((one) => one.name === name));
-    return kept.length && {[key]: kept};
+/** Removes unknown regions and profiles from each environment. An environment with none left is unrestricted. */
+function withoutUnknownEnvironmentReferences(input: ScenarioInput): ScenarioInput {
+  if (!input.environments?.length || !findEnvironmentReferenceProblem(input)) return input;
+  const keepKnown = (key: "regions" | "classes", names: readonly string[] = []) => {
+    const validNames = names.filter((name) => (input[key] ?? fields[key].default).some((item) => item.name === name));
+    return validNames.length && {[key]: validNames};
   };
   const environments = input.environments.map(({regions, classes, ...rest}) => ({
     ...rest,
-    ...(known("regions", regions) || {}),
-    ...(known("classes", classes) || {})
+    ...(keepKnown("regions", regions) || {}),
+    ...(keepKnown("classes", classes) || {})
   }));
   return {...input, environments};
 }
 
-function ownHostsProblem({ownHosts = {}, free = {}}: ScenarioInput): FieldProblem | undefined {
+function findExistingHostsProblem({ownHosts = {}, free = {}}: ScenarioInput): FieldProblem | undefined {
   if (free.hosts !== undefined && (free.hosts < 1 || !Number.isInteger(free.hosts)))
     return {field: "free", message: `must specify a whole number of hosts (at least 1), got ${free.hosts}`};
+
   const sizes = sizesIn(ownHosts);
   const [message] = sizes.flatMap((size, index) => {
     const {hosts = 0, usedPercent = 0, cpuPercent = 0} = size;
     const used = Math.max(usedPercent, cpuPercent);
     if (hosts < 1 || !Number.isInteger(hosts)) return `must specify a whole number of hosts (at least 1), got ${hosts}`;
     if (used > 100) return `must have a utilization of at most 100%, got ${used}%`;
-    const unsaid = sizes.flatMap(Object.keys).find((name) => size[name] === undefined);
-    return unsaid
-      ? `must specify the same properties for every host size, but size ${index + 1} is missing ${unsaid}`
+    const missingProperty = sizes.flatMap(Object.keys).find((name) => size[name] === undefined);
+    return missingProperty
+      ? `must specify the same properties for every host size, but size ${index + 1} is missing ${missingProperty}`
       : [];
   });
   return message ? {field: "ownHosts", message} : undefined;
 }
 
-const regionNames = ({regions = fields.regions.default}: ScenarioInput) => regions.map(({name}) => name);
-const isPairOf = (names: readonly string[], pair: string) =>
+const listRegionNames = ({regions = fields.regions.default}: ScenarioInput) => regions.map(({name}) => name);
+const isKnownRegionPair = (names: readonly string[], pair: string) =>
   names.some((a) => pair.startsWith(a) && names.some((b) => a !== b && pair === `${a}/${b}`));
 
-function placesProblem(input: ScenarioInput): FieldProblem | undefined {
-  const known = regionNames(input);
+function findRegionReferenceProblem(input: ScenarioInput): FieldProblem | undefined {
+  const known = listRegionNames(input);
   const region = input.residency?.find((name) => !known.includes(name));
-  const pair = Object.keys(input.regionRtt ?? {}).find((pair) => !isPairOf(known, pair));
-  const got = `(${known.join(", ")}), got ${JSON.stringify(region ?? pair)}`;
-  if (region !== undefined) return {field: "residency", message: `must refer to the fleet's regions ${got}`};
+  const pair = Object.keys(input.regionRtt ?? {}).find((pair) => !isKnownRegionPair(known, pair));
+  const details = `(${known.join(", ")}), got ${JSON.stringify(region ?? pair)}`;
+  if (region !== undefined) return {field: "residency", message: `must refer to the fleet's regions ${details}`};
   if (pair !== undefined)
-    return {field: "regionRtt", message: `must use region/region pairs from the fleet's regions ${got}`};
+    return {field: "regionRtt", message: `must use region/region pairs from the fleet's regions ${details}`};
   return undefined;
 }
 
-function classesDisagree({clusters, machines, classes = []}: ScenarioInput): FieldProblem | undefined {
+function findProfileTotalProblem({clusters, machines, classes = []}: ScenarioInput): FieldProblem | undefined {
   const sums = sumOfClasses(classes);
   for (const key of ["clusters", "machines"] as const) {
     if (sums[key] > fields[key].max)
       return {field: "classes", message: `must have at most ${fields[key].max} ${key} in total, got ${sums[key]}`};
-    const given = {clusters, machines}[key];
-    if (given !== undefined && given !== sums[key])
-      return {field: key, message: `must match the cluster profile total (${sums[key]}) or be omitted, got ${given}`};
+    const stated = {clusters, machines}[key];
+    if (stated !== undefined && stated !== sums[key])
+      return {field: key, message: `must match the cluster profile total (${sums[key]}) or be omitted, got ${stated}`};
   }
   return undefined;
 }
 
+/** Returns the valid values of the provider version field: "newest" and every compatible release. */
 export function versionsOf(provider: Scenario["provider"], capiVersion: string): string[] {
   return ["newest", ...fittingVersions(provider, capiVersion)];
 }
 
-/** Versions are known for the providers whose defaults are; for the others there is only the newest. */
-function providerVersionProblem({
+/** Checks that the provider version is compatible. A provider without known releases accepts only "newest". */
+function findProviderVersionProblem({
   provider = fields.provider.default,
   providerVersion = "newest",
   capiVersion = fields.capiVersion.default
 }: ScenarioInput): FieldProblem | undefined {
-  const fitting = versionsOf(provider, capiVersion);
-  if (fitting.includes(providerVersion)) return undefined;
+  const compatible = versionsOf(provider, capiVersion);
+  if (compatible.includes(providerVersion)) return undefined;
   const isTooNew = factsOf(provider).versions.includes(providerVersion);
   const subject = isTooNew ? `${provider} with Cluster API ${capiVersion}` : provider;
   return {
     field: "providerVersion",
-    message: `must be one of ${fitting.join(", ")} for ${subject}, got ${JSON.stringify(providerVersion)}`
+    message: `must be one of ${compatible.join(", ")} for ${subject}, got ${JSON.stringify(providerVersion)}`
   };
 }
 
 const uniformFleetFields = ["clusters", "machines", "controlPlaneMachines", "machineDeployments"] as const;
 
-/** What is set, without what other fields make void: what they overrule, and rules about regions that are gone. */
+/** Removes settings that have no effect, because other fields override them or they refer to unknown regions. */
 export function withoutUnusedFields(input: ScenarioInput): ScenarioInput {
-  return withKnownPlaces(withoutUnknownRegions(withoutOverriddenFields(input)));
+  return withoutUnknownEnvironmentReferences(withoutUnknownRegions(withoutOverriddenFields(input)));
 }
 
-/** Rules about regions stay: one whose name is being typed is back at once. */
+/**
+ * Removes settings that other fields override. References to unknown regions are kept, so that they survive while the
+ * user is retyping a region's name.
+ */
 export function withoutOverriddenFields(input: ScenarioInput): ScenarioInput {
-  const kept = input.classes?.length ? without(input, uniformFleetFields) : input;
-  return providerVersionProblem(kept) ? without(kept, ["providerVersion"]) : kept;
+  const remaining = input.classes?.length ? omitFields(input, uniformFleetFields) : input;
+  return findProviderVersionProblem(remaining) ? omitFields(remaining, ["providerVersion"]) : remaining;
 }
 
 function withoutUnknownRegions(input: ScenarioInput): ScenarioInput {
   const {residency = [], regionRtt = {}} = input;
-  if (!(residency.length || Object.keys(regionRtt).length) || !placesProblem(input)) return input;
-  const known = regionNames(input);
+  if (!(residency.length || Object.keys(regionRtt).length) || !findRegionReferenceProblem(input)) return input;
+  const known = listRegionNames(input);
   return {
     ...input,
     residency: residency.filter((name) => known.includes(name)),
-    regionRtt: Object.fromEntries(Object.entries(regionRtt).filter(([pair]) => isPairOf(known, pair)))
+    regionRtt: Object.fromEntries(Object.entries(regionRtt).filter(([pair]) => isKnownRegionPair(known, pair)))
   };
 }
 
-function without(input: ScenarioInput, keys: readonly FieldKey[]): ScenarioInput {
+function omitFields(input: ScenarioInput, keys: readonly FieldKey[]): ScenarioInput {
   return Object.fromEntries(Object.entries(input).filter(([key]) => !keys.some((other) => other === key)));
 }
 
+/** Returns only the fields whose values differ from their defaults. */
 export function changedFields(input: ScenarioInput, catalog: Catalog): ScenarioInput {
   const scenario = completeScenario(input, catalog);
   const base = completeScenario({clusters: scenario.clusters, provider: scenario.provider}, catalog);
   const changed = fieldKeys.filter((key) => {
-    if (scenario.classes.length && (key === "clusters" || key === "machines")) return false; // their sums
-    if (key === "clusters") return scenario.clusters !== defaultClusters(scenario);
+    // The profiles determine both totals.
+    if (scenario.classes.length && (key === "clusters" || key === "machines")) return false;
+    if (key === "clusters") return scenario.clusters !== getDefaultClusterCount(scenario);
     if (key === "controlPlaneMachines") return scenario[key] !== defaultControlPlaneMachines(scenario);
     if (key === "provider") return scenario[key] !== fields[key].default;
-    return !same(scenario[key], base[key]);
+    return !isDeepEqual(scenario[key], base[key]);
   });
   return Object.fromEntries(changed.map((key) => [key, scenario[key]]));
 }
 
-function same(a: unknown, b: unknown): boolean {
+function isDeepEqual(a: unknown, b: unknown): boolean {
   return a === b || JSON.stringify(a) === JSON.stringify(b);
 }
 
 type CapiVersion = Scenario["capiVersion"];
 
-/** The versions of a provider that run beside a version of Cluster API, the oldest first; all where none is chosen. */
+/** Returns the provider releases that are compatible with a Cluster API version, oldest first. "auto" allows all. */
 export function fittingVersions(provider: Provider, capiVersion: string): readonly string[] {
   const {versions, contracts} = factsOf(provider);
   const unmet = contracts.filter(({capi}) => capiVersion !== "auto" && !hasReached(capiVersion, capi));
   return versions.filter((version) => !unmet.some(({since}) => hasReached(version, since)));
 }
 
-/** Of those built with this version or an older one the newest; the oldest where all are newer. */
+/**
+ * Returns the latest compatible provider release that was built with this Cluster API version or an older one, or else
+ * the oldest compatible release. Returns `undefined` if no release is compatible.
+ */
 export function newestFitting(provider: Provider, capiVersion: string): string | undefined {
-  const fitting = fittingVersions(provider, capiVersion);
-  if (capiVersion === "auto") return fitting.at(-1);
+  const compatible = fittingVersions(provider, capiVersion);
+  if (capiVersion === "auto") return compatible.at(-1);
   const isTested = (version: string) => hasReached(capiVersion, builtWith(provider, version) ?? capiVersion);
-  return fitting.findLast(isTested) ?? fitting[0];
+  return compatible.findLast(isTested) ?? compatible[0];
 }
 
+/** Returns the Cluster API version that a provider release was built with, or `undefined` if it is unknown. */
 export function builtWith(provider: Provider, version: string): CapiVersion | undefined {
   const {versions, builtWith} = factsOf(provider);
   return capiVersions.find((capi) => capi === builtWith[versions.indexOf(version)]);
 }
 
-/** Two minors get every fix at a time. Source: Cluster API, versions.md. */
-const maintained: readonly string[] = capiVersions.slice(-2);
+/** Cluster API fully maintains its two latest minor versions. Source: Cluster API, versions.md. */
+const maintainedCapiVersions: readonly string[] = capiVersions.slice(-2);
 
 /**
- * The version of Cluster API where none is chosen: what the provider was built with. For the newest of a provider it is
- * one that gets fixes, as both only have to speak the same contract.
+ * Returns the default Cluster API version for a provider release, which is the version that it was built with. If that
+ * is unmaintained, the provider's latest release gets the latest Cluster API, because only their contract must match.
  */
 export function capiFor(provider: Provider, version: string): CapiVersion {
   const newest = capiVersions[capiVersions.length - 1] as CapiVersion;
-  const own = factsOf(provider).versions.at(-1);
-  const tested = builtWith(provider, version === "newest" ? (own ?? "") : version);
-  const isOld = version !== "newest" && version !== own;
-  return tested && (isOld || maintained.includes(tested)) ? tested : newest;
+  const latestRelease = factsOf(provider).versions.at(-1);
+  const tested = builtWith(provider, version === "newest" ? (latestRelease ?? "") : version);
+  const isOld = version !== "newest" && version !== latestRelease;
+  return tested && (isOld || maintainedCapiVersions.includes(tested)) ? tested : newest;
 }
 
 export interface Preset {
@@ -289,9 +310,9 @@ export interface Preset {
   readonly input: ScenarioInput;
 }
 
-const inRegions = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
+const splitEvenly = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
 
-/** Fleets to start from; the committed baseline holds the plan of each. */
+/** These example fleets serve as starting points. The committed baseline contains the plan for each of them. */
 export const presets: readonly Preset[] = [
   {id: "one", label: "1 cluster", input: {clusters: 1, machines: 3}},
   {id: "small", label: "20 clusters", input: {clusters: 20}},
@@ -301,7 +322,7 @@ export const presets: readonly Preset[] = [
   {
     id: "regional",
     label: "1,800 clusters, 3 regions",
-    input: {clusters: 1_800, machines: 45_000, regions: inRegions("us-west", "us-east", "eu")}
+    input: {clusters: 1_800, machines: 45_000, regions: splitEvenly("us-west", "us-east", "eu")}
   },
   {
     id: "extreme",
@@ -309,7 +330,7 @@ export const presets: readonly Preset[] = [
     input: {
       clusters: 15_000,
       machines: 100_000,
-      regions: inRegions("us-west", "us-east", "eu-west", "eu-central", "apac")
+      regions: splitEvenly("us-west", "us-east", "eu-west", "eu-central", "apac")
     }
   }
 ];

@@ -1,4 +1,4 @@
-/** The forms of settings that hold numbers by name: a box per name if there are few names, and otherwise a list of rows. */
+// Defines the forms for settings that map names to numbers: one input per name if there are few, or else a row list.
 
 import {cross} from "d3-array";
 import type {PriceBook} from "../../catalog/price-books.js";
@@ -9,10 +9,10 @@ import {amountBounds} from "../parse.js";
 import {amountLabels} from "./amount-labels.js";
 import {checkedChange, type Form, type FormContext, numberText, type Option, readCell} from "./form.js";
 
-type BoxesKey = keyof typeof amountLabels;
+type FixedAmountsKey = keyof typeof amountLabels;
 type ListKey = "components" | "quota" | "quotaEach" | "regionRtt" | "prices";
 
-function boxesForm(key: BoxesKey, hint: string): Form {
+function createFixedForm(key: FixedAmountsKey, hint: string): Form {
   const field: AmountsField = fields[key];
   const labels = Object.entries(amountLabels[key]);
   return {
@@ -44,7 +44,7 @@ interface ListOptions {
   readonly initial?: string;
 }
 
-function listForm(key: ListKey, {noun, nameLabel, valueLabel, hint, names, initial = ""}: ListOptions): Form {
+function createListForm(key: ListKey, {noun, nameLabel, valueLabel, hint, names, initial = ""}: ListOptions): Form {
   const field: AmountsField = fields[key];
   return {
     label: field.label,
@@ -52,8 +52,8 @@ function listForm(key: ListKey, {noun, nameLabel, valueLabel, hint, names, initi
     hint: () => hint,
     list: {noun, most: field.most, add: (rows) => [...rows, {name: "", value: initial}]},
     columns(context, rows, index) {
-      const taken = new Set(rows.toSpliced(index, 1).map(({name}) => name));
-      const options: Option[] = [["", "Select…"], ...names(context).filter(([name]) => !taken.has(name))];
+      const usedNames = new Set(rows.toSpliced(index, 1).map(({name}) => name));
+      const options: Option[] = [["", "Select…"], ...names(context).filter(([name]) => !usedNames.has(name))];
       return [
         {name: "name", label: nameLabel, control: "select", options, width: 3},
         {name: "value", label: valueLabel}
@@ -73,7 +73,7 @@ function listForm(key: ListKey, {noun, nameLabel, valueLabel, hint, names, initi
 }
 
 /** Lists the provider's quotas. With `byRegion`, a regional quota is also listed once for each region. */
-function quotaNames({scenario, catalog}: FormContext, byRegion: boolean): Option[] {
+function listQuotaOptions({scenario, catalog}: FormContext, byRegion: boolean): Option[] {
   const {provider, regions} = scenario;
   const quotas = catalog.providerLimits.filter((row) => row.provider === provider && row.remedy && row.against);
   return quotas.flatMap(({id, limit, against}): Option[] => {
@@ -83,15 +83,15 @@ function quotaNames({scenario, catalog}: FormContext, byRegion: boolean): Option
   });
 }
 
-export const hasQuotas = (context: FormContext): boolean => quotaNames(context, false).length > 0;
+export const hasQuotas = (context: FormContext): boolean => listQuotaOptions(context, false).length > 0;
 
 /** Lists each pair of regions once, in the order in which the scenario already names it. */
-function regionPairs({scenario: {regions, regionRtt}}: FormContext): Option[] {
+function listRegionPairs({scenario: {regions, regionRtt}}: FormContext): Option[] {
   const pairs = cross(regions, regions).filter(([a, b]) => regions.indexOf(a) < regions.indexOf(b));
   return pairs.map(([{name: a}, {name: b}]) => [`${b}/${a}` in regionRtt ? `${b}/${a}` : `${a}/${b}`, `${a} and ${b}`]);
 }
 
-function priceNames(book: PriceBook | undefined): Option[] {
+function listPriceOptions(book: PriceBook | undefined): Option[] {
   if (!book) return [];
   const inputs = [...book.host, ...book.traffic].map(
     ({id, label, likely, unit}): Option => [id, `${label}: ${formatQuantity(likely, unit, String)}`]
@@ -103,27 +103,30 @@ function priceNames(book: PriceBook | undefined): Option[] {
   return [...prices, ...inputs];
 }
 
-export const amountForms: Readonly<Record<BoxesKey | ListKey, Form>> = {
-  free: boxesForm("free", "Free capacity in each region with one host down (N+1). All values are optional."),
-  machineSizes: boxesForm(
+export const amountForms: Readonly<Record<FixedAmountsKey | ListKey, Form>> = {
+  free: createFixedForm("free", "Free capacity in each region with one host down (N+1). All values are optional."),
+  machineSizes: createFixedForm(
     "machineSizes",
     "Used for quotas and licenses. The defaults are 8 vCPU and 32 GiB per worker, and half of that per control plane machine."
   ),
-  hostedFigures: boxesForm(
+  hostedFigures: createFixedForm(
     "hostedFigures",
     "Leave a field blank to use the published value for the control plane type."
   ),
-  tenants: boxesForm("tenants", "Additional objects that the management cluster stores for each workload cluster."),
-  ownTenant: boxesForm("ownTenant", "Load from your own operators. Leave a field blank to use an estimate."),
-  ownNodes: boxesForm(
+  tenants: createFixedForm(
+    "tenants",
+    "Additional objects that the management cluster stores for each workload cluster."
+  ),
+  ownTenant: createFixedForm("ownTenant", "Load from your own operators. Leave a field blank to use an estimate."),
+  ownNodes: createFixedForm(
     "ownNodes",
     "Enter the nodes in your current management cluster, or load a snapshot on the Health check page."
   ),
-  measured: boxesForm("measured", "Measured value divided by predicted value. Blank fields default to 1."),
-  licences: boxesForm("licences", "USD per year. One core equals 2 vCPU."),
-  ownCosts: boxesForm("ownCosts", "USD per month, for costs that the price book does not cover."),
-  oneTimeCosts: boxesForm("oneTimeCosts", "USD, for upfront costs that the price book does not cover."),
-  components: listForm("components", {
+  measured: createFixedForm("measured", "Measured value divided by predicted value. Blank fields default to 1."),
+  licences: createFixedForm("licences", "USD per year. One core equals 2 vCPU."),
+  ownCosts: createFixedForm("ownCosts", "USD per month, for costs that the price book does not cover."),
+  oneTimeCosts: createFixedForm("oneTimeCosts", "USD, for upfront costs that the price book does not cover."),
+  components: createListForm("components", {
     noun: "component",
     nameLabel: "Component",
     valueLabel: "Instances",
@@ -134,32 +137,32 @@ export const amountForms: Readonly<Record<BoxesKey | ListKey, Form>> = {
         .sort(([, a], [, b]) => a.localeCompare(b, "en")),
     initial: "1"
   }),
-  quota: listForm("quota", {
+  quota: createListForm("quota", {
     noun: "quota",
     nameLabel: "Quota",
     valueLabel: "Limit",
     hint: "Your account's quotas replace the provider's defaults.",
-    names: (context) => quotaNames(context, true)
+    names: (context) => listQuotaOptions(context, true)
   }),
-  quotaEach: listForm("quotaEach", {
+  quotaEach: createListForm("quotaEach", {
     noun: "usage override",
     nameLabel: "Quota",
     valueLabel: "Usage",
     hint: "Quota consumed per cluster or machine, if it differs from the provider's default cluster template. Enter 0 for a shared resource, such as a VPC.",
-    names: (context) => quotaNames(context, false)
+    names: (context) => listQuotaOptions(context, false)
   }),
-  regionRtt: listForm("regionRtt", {
+  regionRtt: createListForm("regionRtt", {
     noun: "region pair",
     nameLabel: "Regions",
     valueLabel: "RTT (ms)",
     hint: "For region pairs that you do not list, RTT is estimated from distance.",
-    names: regionPairs
+    names: listRegionPairs
   }),
-  prices: listForm("prices", {
+  prices: createListForm("prices", {
     noun: "price override",
     nameLabel: "Item and list value",
     valueLabel: "Your value",
     hint: "Prices are in USD. You can also edit them on the Cost page.",
-    names: ({catalog}) => priceNames(catalog.prices)
+    names: ({catalog}) => listPriceOptions(catalog.prices)
   })
 };

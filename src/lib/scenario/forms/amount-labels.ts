@@ -1,4 +1,4 @@
-/** Names the numbers in settings such as machine sizes and other recurring costs. */
+// Labels the numbers in settings such as machine sizes and other recurring costs.
 
 import {demandFigures, measurableFigures} from "../../catalog/vocabulary.js";
 

@@ -1,4 +1,4 @@
-/** The forms of the lists that describe a fleet: regions, cluster profiles, environments, milestones and existing hosts. */
+// Defines the forms for the lists that describe a fleet: regions, profiles, environments, milestones and hosts.
 
 import {formatCount} from "../../text/format.js";
 import {
@@ -64,8 +64,8 @@ const regionsForm: Form = {
   /** A list that is pasted as a name becomes one row per region. */
   afterEdit(rows, index) {
     const name = rows[index]?.name ?? "";
-    const read = /[,;]|^\d+$/.test(name) ? parseField(fields.regions, name, "box") : undefined;
-    const listed = read && "value" in read ? (read.value as readonly Region[]) : [];
+    const parsed = /[,;]|^\d+$/.test(name) ? parseField(fields.regions, name, "box") : undefined;
+    const listed = parsed && "value" in parsed ? (parsed.value as readonly Region[]) : [];
     return listed.length > 1 ? rebalance(rows.toSpliced(index, 1, ...listed.map(({name}) => ({name})))) : rows;
   },
   toChanges(rows, {scenario}) {
@@ -89,7 +89,9 @@ function followRenames(scenario: Scenario, key: "regions" | "classes", next: rea
   const rename = (name: string) => next[before.indexOf(name)]?.name ?? name;
   const renameKeys = (amounts: Scenario["quota"], renameKey: (name: string) => string) =>
     Object.fromEntries(Object.entries(amounts).map(([name, value]) => [renameKey(name), value]));
-  const environments = scenario.environments.map((one) => (one[key] ? {...one, [key]: one[key].map(rename)} : one));
+  const environments = scenario.environments.map((environment) =>
+    environment[key] ? {...environment, [key]: environment[key].map(rename)} : environment
+  );
   const changes = {
     environments,
     ...(key === "regions" && {
@@ -101,8 +103,8 @@ function followRenames(scenario: Scenario, key: "regions" | "classes", next: rea
   return Object.fromEntries(Object.entries(changes).filter(([, value]) => Object.keys(value).length));
 }
 
-/** The first profile describes the current fleet, so that adding it barely changes the plan. */
-function firstProfile({clusters, machines, controlPlaneMachines, machineDeployments}: Scenario): Row[] {
+/** Builds the first profile from the current fleet, so that adding it barely changes the plan. */
+function createFirstProfile({clusters, machines, controlPlaneMachines, machineDeployments}: Scenario): Row[] {
   const size = Math.round(machines / clusters);
   const controlPlane = size < controlPlaneMachines ? 1 : controlPlaneMachines;
   const workers = size - controlPlane;
@@ -119,7 +121,7 @@ const profilesForm: Form = {
   list: {
     noun: "profile",
     most: fields.classes.most,
-    add: (rows, {scenario}) => (rows.length ? [...rows, nextDraft(rows as ClassDraft[])] : firstProfile(scenario))
+    add: (rows, {scenario}) => (rows.length ? [...rows, nextDraft(rows as ClassDraft[])] : createFirstProfile(scenario))
   },
   columns: () => [
     {name: "name", label: "Name"},
@@ -178,7 +180,7 @@ const environmentsForm: Form = {
       ["clusters", "Cluster count"]
     ];
     const checkboxes = (name: "regions" | "classes", label: string): Column[] => {
-      const options = optionsOf(scenario[name].map((one) => one.name));
+      const options = optionsOf(scenario[name].map((item) => item.name));
       return options.length > 1 ? [{name, label, control: "checkboxes", options, width: "full"}] : [];
     };
     return [
@@ -208,10 +210,10 @@ const environmentsForm: Form = {
   afterEdit: (rows, index) => rows.map((row) => ({...row, unit: rows[index]?.unit ?? "share"})),
   toChanges(rows) {
     const environments = rows.map(({name = "", sharesWith, regions, classes}, row) => {
-      const place = `${fields.environments.label}, row ${row + 1}`;
+      const location = `${fields.environments.label}, row ${row + 1}`;
       const size = isByShare(rows)
-        ? readCell(rows, {row, column: "percent"}, `${place}: Share`, {min: 0, max: 100, unit: "%"})
-        : readCell(rows, {row, column: "clusters"}, `${place}: Clusters`, fields.clusters);
+        ? readCell(rows, {row, column: "percent"}, `${location}: Share`, {min: 0, max: 100, unit: "%"})
+        : readCell(rows, {row, column: "clusters"}, `${location}: Clusters`, fields.clusters);
       return {
         name,
         ...(size !== undefined && (isByShare(rows) ? {share: size / 100} : {clusters: size})),
@@ -224,7 +226,7 @@ const environmentsForm: Form = {
   }
 };
 
-function milestoneRow({date, clusters, machines}: Milestone): Row {
+function toMilestoneRow({date, clusters, machines}: Milestone): Row {
   return {date: date.replace(/-01$/, ""), clusters: numberText(clusters), machines: numberText(machines)};
 }
 
@@ -239,23 +241,23 @@ const milestonesForm: Form = {
     {name: "clusters", label: "Clusters"},
     {name: "machines", label: "Machines", placeholder: "Auto"}
   ],
-  toRows: ({scenario}) => scenario.milestones.map(milestoneRow),
+  toRows: ({scenario}) => scenario.milestones.map(toMilestoneRow),
   fromTable(text) {
-    const read = readMilestones(text);
-    if ("problem" in read) throw new FormError(`${fields.milestones.label}, ${read.problem}.`);
-    return read.milestones.map(milestoneRow);
+    const parsed = readMilestones(text);
+    if ("problem" in parsed) throw new FormError(`${fields.milestones.label}, ${parsed.problem}.`);
+    return parsed.milestones.map(toMilestoneRow);
   },
   toChanges(rows) {
     const tableRows = rows.map(({date = "", clusters = "", machines = ""}, index) => ({
       place: `row ${index + 1}`,
       cells: [date, clusters, machines].map((cell) => cell.trim())
     }));
-    const read = readMilestoneRows(
+    const parsed = readMilestoneRows(
       tableRows.filter(({cells}) => cells.some(Boolean)),
       {written: "typed"}
     );
-    if ("problem" in read) throw new FormError(`${fields.milestones.label}, ${read.problem}.`);
-    return {milestones: read.milestones.length ? read.milestones : undefined};
+    if ("problem" in parsed) throw new FormError(`${fields.milestones.label}, ${parsed.problem}.`);
+    return {milestones: parsed.milestones.length ? parsed.milestones : undefined};
   }
 };
 
@@ -280,8 +282,8 @@ const hostsForm: Form = {
       Object.fromEntries(hostColumns.map(({name}) => [name, numberText(size[name])]))
     ),
   toChanges(rows) {
-    const filled = [...rows.keys()].filter((row) => hostColumns.some(({name}) => rows[row]?.[name]?.trim()));
-    const entries = filled.flatMap((row, size) =>
+    const nonEmptyRows = [...rows.keys()].filter((row) => hostColumns.some(({name}) => rows[row]?.[name]?.trim()));
+    const entries = nonEmptyRows.flatMap((row, size) =>
       hostColumns.flatMap(({name, label, ...options}) => {
         const cell = {row, column: name};
         const subject = `${fields.ownHosts.label}, row ${row + 1}: ${label}`;

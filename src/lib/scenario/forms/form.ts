@@ -1,7 +1,5 @@
-/**
- * Describes the form of a structured setting as rows of text cells, and how those rows become a change to the scenario.
- * The site renders every form with one component. Links, files and flags use the text syntax in parse.ts instead.
- */
+// Describes the form of a structured setting as rows of text cells, and how those rows become a change to the scenario.
+// The site renders every form with one component. Links, files and flags use the text syntax in parse.ts instead.
 
 import type {Catalog} from "../../catalog/tables.js";
 import {formatExact} from "../../text/format.js";
@@ -10,7 +8,7 @@ import type {Field} from "../field-kinds.js";
 import {type FieldKey, fields, type Scenario, type ScenarioInput} from "../fields.js";
 import {checkField} from "../parse.js";
 
-/** Settings to change; `undefined` resets a setting to its default. */
+/** The settings to change. A value of `undefined` resets a setting to its default. */
 export type Changes = {readonly [Key in FieldKey]?: ScenarioInput[Key] | undefined};
 
 export interface FormContext {
@@ -29,18 +27,18 @@ export type Option = readonly [value: string, text: string];
 export interface Column {
   readonly name: string;
   readonly label: string;
-  /** The default is a text box. */
+  /** The input control for the column's cells. The default is a text box. */
   readonly control?: "select" | "checkboxes";
   /** The choices of a select or of checkboxes, or the suggestions of a text box. */
   readonly options?: readonly Option[];
   readonly placeholder?: string;
-  /** The width relative to the other columns; "full" is a line of its own. */
+  /** The width relative to the other columns. "full" puts the column on its own line. */
   readonly width?: number | "full";
 }
 
 /** Describes how rows are added and removed. */
 export interface RowList {
-  /** What a row is, as in "Add region". */
+  /** The noun for one row, as in "Add region". */
   readonly noun: string;
   readonly least?: number;
   readonly most: number;
@@ -51,7 +49,7 @@ export interface RowList {
 
 export interface Form {
   readonly label: string;
-  /** Inline is one line next to its label, a table has one heading per column, and cards label every cell. */
+  /** "inline" is one line next to the label, "table" has one heading per column, and "cards" labels every cell. */
   readonly layout: "inline" | "table" | "cards";
   readonly hint?: (context: FormContext) => string;
   /** A form without a list has exactly one row. */
@@ -66,7 +64,11 @@ export interface Form {
    * @throws FormError if the table is invalid
    */
   readonly fromTable?: (text: string) => readonly Row[];
-  /** @throws FormError if the rows are invalid */
+  /**
+   * Converts the rows to a scenario change.
+   *
+   * @throws FormError if the rows are invalid
+   */
   readonly toChanges: (rows: readonly Row[], context: FormContext) => Changes;
 }
 
@@ -86,13 +88,13 @@ export interface Cell {
   readonly column: string;
 }
 
-/** The cell of a checkbox column holds the checked values, one per line. */
+/** Encodes the checked values of a checkbox column as cell text, one value per line. */
 export const joinChecked = (values: readonly string[] = []): string => values.join("\n");
 export const splitChecked = (text = ""): string[] => text.split("\n").filter(Boolean);
 
 export const optionsOf = (names: readonly string[]): Option[] => names.map((name) => [name, name]);
 
-/** Formats a number so that `readCell` reads it back. Three decimals alone could be mistaken for thousands. */
+/** Formats a number for a form cell. It pads exactly three decimals with a 0, so they are not read as thousands. */
 export function numberText(value: number | undefined): string {
   return String(value ?? "").replace(/^-?[1-9]\d{0,2}\.\d{3}$/, "$&0");
 }
@@ -100,7 +102,7 @@ export function numberText(value: number | undefined): string {
 /**
  * Returns the number in a cell, or `undefined` if the cell is empty.
  *
- * @param subject names the setting and the cell in an error
+ * @param subject The name of the setting and the cell, for error messages.
  * @throws FormError if the text is not a number within the bounds
  */
 export function readCell(
@@ -113,14 +115,14 @@ export function readCell(
   if (!text) return undefined;
 
   const {whole, min, max} = options;
-  const takes = `must be a ${whole ? "whole " : ""}number from ${formatExact(min)} to ${formatExact(max)}`;
-  const read = readNumber(text, {takes, ...options});
-  if ("problem" in read) throw new FormError(`${subject} ${read.problem}.`, cell);
-  return read.value;
+  const requirement = `must be a ${whole ? "whole " : ""}number from ${formatExact(min)} to ${formatExact(max)}`;
+  const parsed = readNumber(text, {takes: requirement, ...options});
+  if ("problem" in parsed) throw new FormError(`${subject} ${parsed.problem}.`, cell);
+  return parsed.value;
 }
 
 /**
- * Returns the change that sets a field, after the checks that also apply to a scenario file. An empty value resets the field.
+ * Returns the change that sets a field, after the same checks as for a scenario file. An empty value resets the field.
  *
  * @throws FormError if the value is invalid
  */

@@ -1,4 +1,4 @@
-/** Presents the growth fields of a scenario as one choice. */
+// Presents the growth fields of a scenario as one choice.
 
 import {formatNumber} from "../../text/format.js";
 import type {Scenario} from "../fields.js";
@@ -22,12 +22,12 @@ export const growthModelNames: Readonly<Record<GrowthModel, string>> = {
 /** Summarizes the growth in a few words: "+20%/year" or "Grows to 600". */
 export function describeGrowth(scenario: Scenario): string {
   const {to, growthPercent, clustersPercent, clustersNumber, per} = scenario;
-  const signed = (value: number) => `${value < 0 ? "−" : "+"}${Math.abs(value)}`;
+  const formatSigned = (value: number) => `${value < 0 ? "−" : "+"}${Math.abs(value)}`;
   const model = growthModelOf(scenario);
 
   if (to !== "none") return `Grows to ${formatNumber(to)}`;
-  if (model === "linear") return `${signed(clustersNumber)} clusters/${per}`;
+  if (model === "linear") return `${formatSigned(clustersNumber)} clusters/${per}`;
   if (model === "milestones") return "Milestones";
-  if (growthPercent !== "auto") return `${signed(growthPercent)}%/year`;
-  return `${signed(clustersPercent === "auto" ? ASSUMED_PERCENT : clustersPercent)}%/${per}`;
+  if (growthPercent !== "auto") return `${formatSigned(growthPercent)}%/year`;
+  return `${formatSigned(clustersPercent === "auto" ? ASSUMED_PERCENT : clustersPercent)}%/${per}`;
 }

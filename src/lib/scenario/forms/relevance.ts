@@ -1,27 +1,27 @@
-/** Finds the settings that have no effect on a plan, so that the site can hide them or say why. */
+// Finds the settings that have no effect on a plan, so that the site can hide them or say why.
 
 import type {FieldKey, Scenario} from "../fields.js";
 import {hasQuotas} from "./amount-forms.js";
 import type {FormContext} from "./form.js";
 import {type GrowthModel, growthModelNames, growthModelOf} from "./growth-model.js";
 
-interface Rule {
+interface RelevanceRule {
   readonly keys: readonly FieldKey[];
   readonly applies: (scenario: Scenario, context: FormContext) => boolean;
   readonly reason: string;
 }
 
-const growthRule = (model: GrowthModel, keys: readonly FieldKey[]): Rule => ({
+const createGrowthRule = (model: GrowthModel, keys: readonly FieldKey[]): RelevanceRule => ({
   keys,
   applies: (scenario) => growthModelOf(scenario) === model,
   reason: `Applies only to the growth model "${growthModelNames[model]}".`
 });
 
-const rules: readonly Rule[] = [
-  growthRule("compound", ["growthPercent", "machinesPercent"]),
-  growthRule("target", ["to"]),
-  growthRule("linear", ["clustersNumber", "machinesNumber"]),
-  growthRule("milestones", ["milestones"]),
+const rules: readonly RelevanceRule[] = [
+  createGrowthRule("compound", ["growthPercent", "machinesPercent"]),
+  createGrowthRule("target", ["to"]),
+  createGrowthRule("linear", ["clustersNumber", "machinesNumber"]),
+  createGrowthRule("milestones", ["milestones"]),
   {keys: ["horizon"], applies: ({by}) => by === "none", reason: "The end date sets the planning horizon."},
   {
     keys: ["commitment", "architecture", "discountPercent", "managedMetrics", "controlPlaneTier", "extendedSupport"],

@@ -1,4 +1,4 @@
-/** The forms of settings that are a number with a unit: retention, growth and the display currency. */
+// Defines the forms for settings that are a number with a unit: retention, growth and the display currency.
 
 import {displayCurrency, USD} from "../../text/currency.js";
 import {quoted} from "../../text/parse.js";
@@ -6,7 +6,7 @@ import {fields} from "../fields.js";
 import {ASSUMED_PERCENT} from "../growth-fields.js";
 import {type Column, type Form, FormError, numberText, type Option, optionsOf, readCell} from "./form.js";
 
-const VALUE = {row: 0, column: "value"};
+const VALUE_CELL = {row: 0, column: "value"};
 
 const DAYS_PER_YEAR = 365;
 const unitsPerYear = {years: 1, months: 12, days: DAYS_PER_YEAR};
@@ -26,7 +26,7 @@ export function fromDays(days: number): {count: number; unit: DurationUnit} {
   return {count: days, unit: "days"};
 }
 
-function retentionForm(key: "objectRetentionDays" | "prometheusRetentionDays"): Form {
+function createRetentionForm(key: "objectRetentionDays" | "prometheusRetentionDays"): Form {
   const {label, min, max} = fields[key];
   return {
     label,
@@ -47,13 +47,13 @@ function retentionForm(key: "objectRetentionDays" | "prometheusRetentionDays"): 
     toChanges(rows) {
       const unit = rows[0]?.unit as DurationUnit;
       const bounds = {min, max: (max * unitsPerYear[unit]) / DAYS_PER_YEAR, unit};
-      const count = readCell(rows, VALUE, `${label} in ${unit}`, bounds);
+      const count = readCell(rows, VALUE_CELL, `${label} in ${unit}`, bounds);
       return {[key]: count === undefined ? undefined : toDays(count, unit)};
     }
   };
 }
 
-const periodColumn = (label: string): Column => ({
+const createPeriodColumn = (label: string): Column => ({
   name: "per",
   label: `${label} period`,
   control: "select",
@@ -64,7 +64,7 @@ const periodColumn = (label: string): Column => ({
 });
 
 /** A rate below 1 keeps its percent sign, because 0.5 alone could mean 50%. */
-const rateText = (percent: number): string => numberText(percent) + (percent && Math.abs(percent) < 1 ? "%" : "");
+const formatRate = (percent: number): string => numberText(percent) + (percent && Math.abs(percent) < 1 ? "%" : "");
 
 /** An annual rate is stored as `growthPercent`, and a monthly rate as `clustersPercent`. */
 const growthRateForm: Form = {
@@ -72,16 +72,16 @@ const growthRateForm: Form = {
   layout: "inline",
   columns: () => [
     {name: "value", label: "Growth rate (%)", placeholder: `${ASSUMED_PERCENT} (default)`},
-    periodColumn("Growth rate")
+    createPeriodColumn("Growth rate")
   ],
   toRows({scenario: {growthPercent, clustersPercent, per}}) {
-    if (growthPercent !== "auto") return [{value: rateText(growthPercent), per: "year"}];
-    return [{value: clustersPercent === "auto" ? "" : rateText(clustersPercent), per}];
+    if (growthPercent !== "auto") return [{value: formatRate(growthPercent), per: "year"}];
+    return [{value: clustersPercent === "auto" ? "" : formatRate(clustersPercent), per}];
   },
   toChanges(rows) {
-    const rate = readCell(rows, VALUE, "Growth rate", {...fields.growthPercent, percents: true});
+    const rate = readCell(rows, VALUE_CELL, "Growth rate", {...fields.growthPercent, percents: true});
     if (rows[0]?.per === "year") return {growthPercent: rate, clustersPercent: undefined, per: undefined};
-    if (rate === undefined) throw new FormError("Growth rate is required for monthly growth, such as 2.", VALUE);
+    if (rate === undefined) throw new FormError("Growth rate is required for monthly growth, such as 2.", VALUE_CELL);
     return {growthPercent: undefined, clustersPercent: rate, per: "month"};
   }
 };
@@ -89,10 +89,10 @@ const growthRateForm: Form = {
 const newClustersForm: Form = {
   label: "New clusters",
   layout: "inline",
-  columns: () => [{name: "value", label: "New clusters"}, periodColumn("New clusters")],
+  columns: () => [{name: "value", label: "New clusters"}, createPeriodColumn("New clusters")],
   toRows: ({scenario}) => [{value: numberText(scenario.clustersNumber), per: scenario.per}],
   toChanges: (rows) => ({
-    clustersNumber: readCell(rows, VALUE, "New clusters", fields.clustersNumber),
+    clustersNumber: readCell(rows, VALUE_CELL, "New clusters", fields.clustersNumber),
     per: rows[0]?.per === "month" ? "month" : undefined
   })
 };
@@ -122,10 +122,10 @@ const currencyForm: Form = {
       throw new FormError(message, {row: 0, column: "code"});
     }
     const {min, max} = fields.currency;
-    const takes = "must be a positive number, such as 0.92";
-    const rate = readCell(rows, VALUE, `${label}: Exchange rate`, {min, max, takes});
+    const requirement = "must be a positive number, such as 0.92";
+    const rate = readCell(rows, VALUE_CELL, `${label}: Exchange rate`, {min, max, takes: requirement});
     if (rate === undefined)
-      throw new FormError(`${label} needs an exchange rate: the value of 1 USD in ${code}.`, VALUE);
+      throw new FormError(`${label} needs an exchange rate: the value of 1 USD in ${code}.`, VALUE_CELL);
     return {currency: {[code]: rate}};
   }
 };
@@ -133,8 +133,8 @@ const currencyForm: Form = {
 const isUsd = (code = ""): boolean => ["", USD.code].includes(code.trim().toUpperCase());
 
 export const unitForms = {
-  objectRetentionDays: retentionForm("objectRetentionDays"),
-  prometheusRetentionDays: retentionForm("prometheusRetentionDays"),
+  objectRetentionDays: createRetentionForm("objectRetentionDays"),
+  prometheusRetentionDays: createRetentionForm("prometheusRetentionDays"),
   growthPercent: growthRateForm,
   clustersNumber: newClustersForm,
   currency: currencyForm
