@@ -1,5 +1,7 @@
+// Defines the inputs of the workload cluster model and their link parameters.
+
 import {decimalFrom, field, type NumberField, type SwitchField, toggle, wholeFrom} from "../scenario/field-kinds.js";
-import {parametersOf, readParameters} from "../scenario/link.js";
+import {type ParsedLinkParameters, parametersOf, readParameters} from "../scenario/link.js";
 import {parseField} from "../scenario/parse.js";
 
 const nodesChanged = wholeFrom(0, 100_000, "nodes");
@@ -7,8 +9,8 @@ const replicas = wholeFrom(1, 100_000, "replicas");
 const percent = decimalFrom(0, 100, "%");
 
 /**
- * Every input of the workload cluster. They are no part of the scenario: the link names them with a prefix of their
- * own, and `auto` follows the plan or the other inputs.
+ * This table defines every input of the workload cluster model. The inputs are not part of the scenario, and links give
+ * them the prefix "w.". An "auto" value is derived from the plan or from the other inputs.
  */
 export const workloadFields = {
   nodes: field("cluster", "Nodes", wholeFrom(1, 100_000, "nodes"), "auto")`
@@ -85,9 +87,9 @@ export const workloadFields = {
 
 export type WorkloadKey = keyof typeof workloadFields;
 
-type Value<F> = F extends {type: "switch"} ? boolean : F extends {default: "auto"} ? number | "auto" : number;
+type FieldValue<F> = F extends {type: "switch"} ? boolean : F extends {default: "auto"} ? number | "auto" : number;
 
-export type WorkloadSettings = {readonly [K in WorkloadKey]: Value<(typeof workloadFields)[K]>};
+export type WorkloadSettings = {readonly [K in WorkloadKey]: FieldValue<(typeof workloadFields)[K]>};
 
 export type WorkloadInput = Partial<WorkloadSettings>;
 
@@ -99,16 +101,16 @@ export function completeWorkload(input: WorkloadInput): WorkloadSettings {
   return {...defaults, ...input} as WorkloadSettings;
 }
 
-/** Never throws. */
-export function parseWorkload(query: string) {
+/** Parses the "w." parameters of a query string. It reports invalid parameters instead of throwing. */
+export function parseWorkload(query: string): ParsedLinkParameters<WorkloadInput> {
   const parse = (key: WorkloadKey, text: string) => parseField(workloadFields[key], text);
-  const keyOf = (name: string) => workloadKeys.find((key) => `w.${key}` === name);
-  const own = parametersOf(query).filter(([name]) => name.startsWith("w."));
-  const {input, problems} = readParameters(own, "the workload cluster", keyOf, parse, "w.");
+  const findKey = (name: string) => workloadKeys.find((key) => `w.${key}` === name);
+  const parameters = parametersOf(query).filter(([name]) => name.startsWith("w."));
+  const {input, problems} = readParameters(parameters, "the workload cluster", findKey, parse, "w.");
   return {input: input as WorkloadInput, problems};
 }
 
-/** Writes what differs from the defaults, without a question mark: "w.nodes=500&w.pods=15000", or "". */
+/** Formats the nondefault inputs as link parameters, such as "w.nodes=500&w.pods=15000", or "" if there are none. */
 export function formatWorkload(input: WorkloadInput): string {
   return workloadKeys
     .filter((key) => input[key] !== undefined && input[key] !== workloadFields[key].default)

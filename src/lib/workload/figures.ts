@@ -1,3 +1,5 @@
+// Evaluates the formulas in data/workload/figures.yaml, whose header explains their syntax.
+
 import type {Catalog, Reference} from "../catalog/tables.js";
 import {ceilingOfRatio} from "../engine/common-formulas.js";
 import {type Estimate, eachLevel} from "../engine/estimates.js";
@@ -21,86 +23,115 @@ export interface WorkloadFigure extends Estimate<Value> {
   readonly unit: string;
 }
 
-const FIGURES = "workload/figures.yaml";
-const CONSTANTS = "workload/constants.csv";
-const THRESHOLDS = "upstream/kubernetes-thresholds.csv";
-const CLASSES = "upstream/etcd-hardware-classes.csv";
+const FIGURES_FILE = "workload/figures.yaml";
+const CONSTANTS_FILE = "workload/constants.csv";
+const THRESHOLDS_FILE = "upstream/kubernetes-thresholds.csv";
+const ETCD_CLASSES_FILE = "upstream/etcd-hardware-classes.csv";
 
-/** Works out the figures and terms of data/workload/figures.yaml, whose head says how they are written. */
-export function figuresFor(scenario: Scenario, settings: WorkloadSettings, {catalog, reference}: WorkloadTables) {
-  const figureOf = memoize((id: string): WorkloadFigure => {
-    const {field, formula, ...row} = rowById(reference.workloadFigures, id, FIGURES);
-    const {label, unit} = field ? fieldOf(field) : row;
-    if (field && settings[field as WorkloadKey] !== "auto") return {label, unit, ...estimateOf(termOf(`set:${field}`))};
-    const {rule, terms} = readFormula(formula);
-    return {label, unit, ...estimateOf(figure(label, unit, rule, ...terms.map(termOf)))};
+/** Evaluates the formulas of the workload cluster model on demand. */
+export interface WorkloadCalculator {
+  /** Returns the figure with the given ID, such as "cluster.nodes". */
+  readonly evaluateFigure: (id: string) => WorkloadFigure;
+  /** Returns the value of an operand, which is a figure ID or a reference such as "set:cores". */
+  readonly resolveOperand: (text: string) => Operand;
+}
+
+/** Creates a calculator for one workload cluster. It computes each figure once, when the figure is first needed. */
+export function figuresFor(
+  scenario: Scenario,
+  settings: WorkloadSettings,
+  {catalog, reference}: WorkloadTables
+): WorkloadCalculator {
+  const evaluateFigure = memoize((id: string): WorkloadFigure => {
+    const {field, formula, ...row} = rowById(reference.workloadFigures, id, FIGURES_FILE);
+    const {label, unit} = field ? getWorkloadField(field) : row;
+    if (field && settings[field as WorkloadKey] !== "auto")
+      return {label, unit, ...estimateOf(resolveOperand(`set:${field}`))};
+    const {rule, terms} = parseFigureFormula(formula);
+    return {label, unit, ...estimateOf(figure(label, unit, rule, ...terms.map(resolveOperand)))};
   });
-  const termOf = (text: string): Operand => {
+
+  const resolveOperand = (text: string): Operand => {
     const [, kind, id = ""] = /^(\w+):(.+)$/.exec(text) ?? [];
-    return kind ? entryOf(kinds, kind)(id) : figureOf(text);
+    return kind ? getRequiredEntry(resolversByPrefix, kind)(id) : evaluateFigure(text);
   };
-  const constant = (id: string) => rowById(reference.workloadConstants, id, CONSTANTS);
-  const events = (label: string, term: string) =>
-    settings.ownEventsEtcd ? fromScenario("w.ownEventsEtcd", label, "events", 0) : termOf(term);
-  const given: Record<string, () => Operand> = {
+
+  const getConstantRow = (id: string) => rowById(reference.workloadConstants, id, CONSTANTS_FILE);
+  const resolveEventCount = (label: string, term: string) =>
+    settings.ownEventsEtcd ? fromScenario("w.ownEventsEtcd", label, "events", 0) : resolveOperand(term);
+  const builtInOperands: Record<string, () => Operand> = {
     machines: () => fromScenario("machines", "Machines in the fleet", "machines", scenario.machines),
     clusters: () => fromScenario("clusters", "Workload clusters in the fleet", "clusters", scenario.clusters),
     noSpot: () => fromScenario("w.spotShare", "Spot instances (excluded)", "nodes", 0),
-    eventsOfPod: () => events("Events per pod (stored in a separate etcd)", "range:events-per-pod"),
-    eventsKept: () => events("Events in the main etcd", "controlPlane.events"),
-    // an automatic range is as large as the nodes need, and ends where the two prefixes are too far apart
-    mostNodes: () => figureOf(settings.podRange === "auto" ? "largestRange" : "addresses.ranges")
+    eventsOfPod: () => resolveEventCount("Events per pod (stored in a separate etcd)", "range:events-per-pod"),
+    eventsKept: () => resolveEventCount("Events in the main etcd", "controlPlane.events"),
+    // An automatic pod range grows with the nodes, up to the maximum difference between the two prefix lengths.
+    mostNodes: () => evaluateFigure(settings.podRange === "auto" ? "largestRange" : "addresses.ranges")
   };
-  const kinds: Record<string, (id: string) => Operand> = {
-    set: (key) => fromScenario(`w.${key}`, fieldOf(key).label, fieldOf(key).unit, Number(settings[key as WorkloadKey])),
-    range: (id) => eachLevel((level) => fromTable(CONSTANTS, constant(id), level)),
-    value: (id) => fromTable(CONSTANTS, constant(id), "likely"),
+
+  const resolversByPrefix: Record<string, (id: string) => Operand> = {
+    set: (key) =>
+      fromScenario(
+        `w.${key}`,
+        getWorkloadField(key).label,
+        getWorkloadField(key).unit,
+        Number(settings[key as WorkloadKey])
+      ),
+    range: (id) => eachLevel((level) => fromTable(CONSTANTS_FILE, getConstantRow(id), level)),
+    value: (id) => fromTable(CONSTANTS_FILE, getConstantRow(id), "likely"),
     demand: (id) => constantOf(id, catalog),
     rollout: (id) => rolloutConstant(id, catalog),
     limit: (id) => fromTable("limits.csv", rowById(catalog.limits, id, "limits.csv"), "value"),
-    threshold: (id) => fromTable(THRESHOLDS, rowById(reference.kubernetesThresholds, id, THRESHOLDS), "value"),
-    etcd: (column) => fromTable(CLASSES, etcdClassFor(figureOf("cluster.nodes"), catalog), column as "vcpu"),
-    given: (name) => entryOf(given, name)(),
-    low: (term) => estimateOf(termOf(term)).low,
-    inverse: (term) => inverted(estimateOf(termOf(term)))
+    threshold: (id) =>
+      fromTable(THRESHOLDS_FILE, rowById(reference.kubernetesThresholds, id, THRESHOLDS_FILE), "value"),
+    etcd: (column) =>
+      fromTable(ETCD_CLASSES_FILE, selectEtcdClass(evaluateFigure("cluster.nodes"), catalog), column as "vcpu"),
+    given: (name) => getRequiredEntry(builtInOperands, name)(),
+    low: (term) => estimateOf(resolveOperand(term)).low,
+    inverse: (term) => swapBounds(estimateOf(resolveOperand(term)))
   };
-  return {figureOf, termOf};
+
+  return {evaluateFigure, resolveOperand};
 }
 
-function entryOf<T>(known: Readonly<Record<string, T>>, name: string): T {
-  const entry = known[name];
-  if (entry === undefined) throw new Error(`${FIGURES}: ${name} is not one of ${Object.keys(known).join(", ")}`);
+function getRequiredEntry<T>(entries: Readonly<Record<string, T>>, name: string): T {
+  const entry = entries[name];
+  if (entry === undefined) throw new Error(`${FIGURES_FILE}: ${name} is not one of ${Object.keys(entries).join(", ")}`);
   return entry;
 }
 
-const fieldOf = (key: string) => entryOf(workloadFields, key);
+const getWorkloadField = (key: string) => getRequiredEntry(workloadFields, key);
 
-const inverted = ({low, likely, high}: Estimate<Value>) => ({low: high, likely, high: low});
+const swapBounds = ({low, likely, high}: Estimate<Value>) => ({low: high, likely, high: low});
 
-/** The class whose example has as many nodes, or the largest one. */
-function etcdClassFor(nodes: WorkloadFigure, {etcdClasses}: Catalog) {
+/** Returns the smallest etcd hardware class whose example cluster has enough nodes, or else the largest class. */
+function selectEtcdClass(nodes: WorkloadFigure, {etcdClasses}: Catalog) {
   const found = etcdClasses.find(({exampleNodes}) => exampleNodes >= numberOf(nodes.likely)) ?? etcdClasses.at(-1);
-  return rowById(etcdClasses, found?.id ?? "", CLASSES);
+  return rowById(etcdClasses, found?.id ?? "", ETCD_CLASSES_FILE);
 }
 
-const readFormula = memoize((text: string) => {
-  const parts = text.split(/\[[^\]]*\]/);
+const parseFigureFormula = memoize((text: string) => {
+  const segments = text.split(/\[[^\]]*\]/);
   const terms = Array.from(text.matchAll(/\[([^\]]*)\]/g), ([, term = ""]) => term);
-  return {rule: rules[parts.join("").trim()] ?? formulaFromTemplate(parts), terms};
+  return {rule: namedFormulas[segments.join("").trim()] ?? formulaFromTemplate(segments), terms};
 });
 
-/** Minutes at the default pace: up by twice as many or some pods each period, down at once after the window. */
+/**
+ * Computes the minutes that an HPA needs with its default behavior. Each period, scaling up doubles the replicas or
+ * adds a fixed number of pods. Scaling down happens in one step after the stabilization window.
+ */
 export const paceByDefault: Formula = {
   prose: "searched",
   names: ["current replicas", "desired replicas", "pods per period", "period in seconds", "stabilization window"],
-  write: (replicas, wanted, pods, seconds, window) =>
-    `${wanted} < ${replicas} ? ${window} : ${seconds} / 60 × periods to scale from ${replicas} to ${wanted}, where each period doubles the count or adds ${pods}, whichever is more`,
-  apply: (replicas, wanted, pods, seconds, window) => {
-    if (wanted < replicas) return window;
+  write: (replicas, desired, pods, seconds, window) =>
+    `${desired} < ${replicas} ? ${window} : ${seconds} / 60 × periods to scale from ${replicas} to ${desired}, where each period doubles the count or adds ${pods}, whichever is more`,
+  apply: (replicas, desired, pods, seconds, window) => {
+    if (desired < replicas) return window;
     let periods = 0;
-    for (let now = replicas; now < wanted; periods++) now = Math.max(2 * now, now + pods);
+    for (let current = replicas; current < desired; periods++) current = Math.max(2 * current, current + pods);
     return (periods * seconds) / 60;
   }
 };
 
-const rules: Readonly<Record<string, Formula>> = {ceilingOfRatio, paceByDefault, samplesGB, memoryForSeries};
+/** data/workload/figures.yaml refers to these formulas by their keys. */
+const namedFormulas: Readonly<Record<string, Formula>> = {ceilingOfRatio, paceByDefault, samplesGB, memoryForSeries};

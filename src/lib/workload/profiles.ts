@@ -1,4 +1,4 @@
-/** Chooses the cluster profile that the Workload cluster page describes. */
+// Chooses the cluster profile that the Workload cluster page describes.
 
 import {greatest} from "d3-array";
 import type {ClusterClass} from "../scenario/field-kinds.js";
@@ -12,15 +12,15 @@ export function countNodes({controlPlaneMachines, workers}: ClusterClass): numbe
 }
 
 /**
- * Returns the profile with a name, or else the largest one, which is closest to the limits. The result is `undefined` for the
- * fleet average and for a fleet without profiles.
+ * Returns the profile with the given name, or else the largest one, which is closest to the limits. The result is
+ * `undefined` for the fleet average and for a fleet without profiles.
  */
 export function findProfile(profiles: readonly ClusterClass[], name: string): ClusterClass | undefined {
   if (name === FLEET_AVERAGE) return undefined;
   return profiles.find((profile) => profile.name === name) ?? greatest(profiles, countNodes);
 }
 
-/** Whether the user entered a node count, which takes precedence over a profile. */
+/** Returns whether the user entered a node count, which takes precedence over a profile. */
 export function hasOwnNodeCount({nodes}: WorkloadInput): boolean {
   return typeof nodes === "number";
 }

@@ -1,35 +1,59 @@
+// Sizes a single workload cluster and compares it with the Kubernetes scalability limits.
+
 import {sort} from "d3-array";
-import type {Catalog} from "../catalog/tables.js";
+import type {Catalog, Reference} from "../catalog/tables.js";
 import {limitClasses, limitClassWords} from "../catalog/vocabulary.js";
-import {type Evaluated, estimateOf, evaluateAsNumbers, figure, numberOf} from "../engine/value.js";
+import type {Estimate} from "../engine/estimates.js";
+import {type Evaluated, estimateOf, evaluateAsNumbers, figure, numberOf, type Value} from "../engine/value.js";
 import type {Explanation} from "../model/explanation.js";
 import {explaining} from "../model/explanation.js";
 import {formatMessage} from "../model/messages.js";
 import {isExplanation} from "../plan/explain.js";
 import type {Plan} from "../plan/plan.js";
-import {statusAt, tightFrom} from "../sizing/base/limits.js";
+import {type Status, statusAt, tightFrom} from "../sizing/base/limits.js";
 import {formatPercent} from "../text/format.js";
 import {completeWorkload, type WorkloadInput} from "./fields.js";
-import {figuresFor, type WorkloadTables} from "./figures.js";
+import {figuresFor, type WorkloadFigure, type WorkloadTables} from "./figures.js";
 
-/** One workload cluster, from the plan's density or as set. Pure, like the plan itself. */
+/** A row of data/workload/limits.csv, with the cluster's demand and utilization for that limit. */
+interface WorkloadLimit extends Omit<Reference["workloadLimits"][number], "demand" | "capacity"> {
+  readonly demand: WorkloadFigure;
+  readonly capacity: Value;
+  /** The demand as a fraction of the capacity. */
+  readonly used: Estimate<Value>;
+  readonly status: Status;
+}
+
+/** The calculated figures and limits of one workload cluster, as model values. */
+export interface WorkloadClusterValues {
+  readonly figures: Readonly<Record<string, WorkloadFigure>>;
+  /** The limits are sorted by utilization, highest first. Ties list hard limits before soft limits. */
+  readonly limits: readonly WorkloadLimit[];
+}
+
+/** The calculated figures and limits of one workload cluster, as plain numbers. */
+export type Workload = Evaluated<WorkloadClusterValues>;
+
+/** Sizes one workload cluster. Unless the input sets a node count, it has the plan's average number of machines. */
 export function workload(plan: Plan, input: WorkloadInput, tables: WorkloadTables): Workload {
   return evaluateAsNumbers(() => workloadWith(plan, input, tables));
 }
 
-/** The workload cluster in values; explanations of paths that begin with "workload" are this. */
-export function workloadWith(plan: Plan, input: WorkloadInput, tables: WorkloadTables) {
+/** Sizes one workload cluster with the active evaluator. Explanation paths that start with "workload" refer to it. */
+export function workloadWith(plan: Plan, input: WorkloadInput, tables: WorkloadTables): WorkloadClusterValues {
   const {workloadFigures, workloadLimits} = tables.reference;
-  const {figureOf, termOf} = figuresFor(plan.scenario, completeWorkload(input), tables);
-  const limits = workloadLimits.map((row) => {
-    const [demand, capacity] = [figureOf(row.demand), estimateOf(termOf(row.capacity)).likely];
+  const {evaluateFigure, resolveOperand} = figuresFor(plan.scenario, completeWorkload(input), tables);
+
+  const limits = workloadLimits.map((row): WorkloadLimit => {
+    const demand = evaluateFigure(row.demand);
+    const capacity = estimateOf(resolveOperand(row.capacity)).likely;
     const used = figure(`Utilization: ${row.label}`, "ratio")`{usage}${demand} / {limit}${capacity}`;
     const status = statusAt(numberOf(used.likely), tightFrom({headroomPercent: 0}, tables.catalog));
     return {...row, demand, capacity, used, status};
   });
+
   return {
-    figures: Object.fromEntries(workloadFigures.map(({id}) => [id, figureOf(id)])),
-    /** The nearest first; ties go to hard ones, then to advice. */
+    figures: Object.fromEntries(workloadFigures.map(({id}) => [id, evaluateFigure(id)])),
     limits: sort(
       limits,
       ({used}) => -numberOf(used.likely),
@@ -38,78 +62,92 @@ export function workloadWith(plan: Plan, input: WorkloadInput, tables: WorkloadT
   };
 }
 
-export type Workload = Evaluated<ReturnType<typeof workloadWith>>;
-
-const likelyIn = ({figures}: Workload, id: string) => figures[id]?.likely ?? Number.NaN;
+const getLikelyValue = ({figures}: Workload, id: string) => figures[id]?.likely ?? Number.NaN;
 
 /**
- * Explains a number of the workload cluster: `workload.dns.replicas.likely`, `workload.limits.cluster-pods.used.high`.
+ * Explains the workload cluster value at a path such as `workload.dns.replicas.likely`.
  *
- * @throws Error that names the path where it leads to no number.
+ * @throws Error if the path does not lead to a number
  */
 export function explainWorkload(plan: Plan, input: WorkloadInput, tables: WorkloadTables, path: string): Explanation {
   const {figures, limits} = explaining(() => workloadWith(plan, input, tables));
-  const [, part, id, ...rest] = path.split(".");
-  const from = part === "limits" ? limits.find((limit) => limit.id === id) : figures[`${part}.${id}`];
-  const found = rest.reduce<unknown>(step, from);
+  const [, section, id, ...rest] = path.split(".");
+  const root = section === "limits" ? limits.find((limit) => limit.id === id) : figures[`${section}.${id}`];
+  const found = rest.reduce<unknown>(getChild, root);
   if (!isExplanation(found))
     throw new Error(`${path}: not a workload cluster value. Use a path such as workload.dns.replicas.likely`);
   return found;
 }
 
-function step(from: unknown, key: string): unknown {
-  if (typeof from !== "object" || from === null || isExplanation(from)) return undefined;
-  return Object.hasOwn(from, key) ? (from as Record<string, unknown>)[key] : undefined;
+function getChild(parent: unknown, key: string): unknown {
+  if (typeof parent !== "object" || parent === null || isExplanation(parent)) return undefined;
+  return Object.hasOwn(parent, key) ? (parent as Record<string, unknown>)[key] : undefined;
 }
 
-/** A cluster that could be twice as large is far from its limits. */
-const FAR = 0.5;
+/** A cluster below this utilization could double in size, so it counts as far from its limits. */
+const LOW_UTILIZATION = 0.5;
 
-export function workloadHeadline(workload: Workload, beyond: readonly Beyond[], catalog: Catalog): string {
+/** Summarizes a workload cluster in a few sentences: its status, its main requirements and its closest limit. */
+export function workloadHeadline(
+  workload: Workload,
+  warnings: readonly ExtrapolationWarning[],
+  catalog: Catalog
+): string {
   const {limits} = workload;
-  const likely = (id: string) => likelyIn(workload, id);
-  const [first] = limits;
+  const likely = (id: string) => getLikelyValue(workload, id);
+  const [closestLimit] = limits;
   const over = limits.filter(({status}) => status === "over").length;
-  const tests = beyond.find(({id}) => id === "nodes" || id === "pods");
-  const standing = (first?.used.likely ?? 0) < FAR ? "far" : first?.status;
-  const said = [
-    formatMessage(catalog, `workload/${standing}`, {nodes: likely("cluster.nodes"), over}),
+  const untestedSize = warnings.find(({id}) => id === "nodes" || id === "pods");
+  const messageKey = (closestLimit?.used.likely ?? 0) < LOW_UTILIZATION ? "far" : closestLimit?.status;
+
+  const messages = [
+    formatMessage(catalog, `workload/${messageKey}`, {nodes: likely("cluster.nodes"), over}),
     formatMessage(catalog, "workload/needs", {
       pods: likely("cluster.pods"),
       apiServers: likely("controlPlane.apiServers"),
-      dns: Math.max(likely("dns.replicas"), likely("dns.external")), // the guide's rule is below what was measured
+      // The guide's rule gives fewer DNS replicas than were measured, so the larger count is used.
+      dns: Math.max(likely("dns.replicas"), likely("dns.external")),
       range: likely("addresses.range")
     }),
-    first &&
+    closestLimit &&
       formatMessage(catalog, "workload/limit", {
-        limit: first.label,
-        class: limitClassWords[first.class],
-        used: formatPercent(first.used.likely)
+        limit: closestLimit.label,
+        class: limitClassWords[closestLimit.class],
+        used: formatPercent(closestLimit.used.likely)
       }),
-    tests && `${tests.message}.`
+    untestedSize && `${untestedSize.message}.`
   ];
-  return said.filter(Boolean).join(" ");
+  return messages.filter(Boolean).join(" ");
 }
 
-type Beyond = ReturnType<typeof beyondMeasured>[number];
+/** A warning that a workload cluster is larger than anything that a source tested. */
+export interface ExtrapolationWarning {
+  readonly id: string;
+  readonly message: string;
+  readonly source: string;
+}
 
-export function beyondMeasured(workload: Workload, {catalog, reference}: WorkloadTables) {
-  const [nodes, pods] = [likelyIn(workload, "cluster.nodes"), likelyIn(workload, "cluster.pods")];
-  const tested = (id: string) => reference.kubernetesThresholds.find((row) => row.id === id)?.value ?? 0;
-  const constant = (id: string) => reference.workloadConstants.find((row) => row.id === id)?.likely ?? 0;
+/** Returns a warning for each tested range that the cluster's node count or pod count exceeds. */
+export function beyondMeasured(workload: Workload, {catalog, reference}: WorkloadTables): ExtrapolationWarning[] {
+  const nodes = getLikelyValue(workload, "cluster.nodes");
+  const pods = getLikelyValue(workload, "cluster.pods");
+  const getThreshold = (id: string) => reference.kubernetesThresholds.find((row) => row.id === id)?.value ?? 0;
+  const getConstant = (id: string) => reference.workloadConstants.find((row) => row.id === id)?.likely ?? 0;
   const etcdNodes = Math.max(...catalog.etcdClasses.map(({exampleNodes}) => exampleNodes));
+
   const ranges: readonly [id: string, asked: number, measured: number, source: string][] = [
-    ["nodes", nodes, tested("cluster-nodes"), "k8s-slos"],
-    ["pods", pods, tested("cluster-pods"), "k8s-slos"],
-    ["dns-memory", pods, constant("pods-at-churn"), "coredns-scaling"],
+    ["nodes", nodes, getThreshold("cluster-nodes"), "k8s-slos"],
+    ["pods", pods, getThreshold("cluster-pods"), "k8s-slos"],
+    ["dns-memory", pods, getConstant("pods-at-churn"), "coredns-scaling"],
     ["etcd-class", nodes, etcdNodes, "etcd-hardware"],
-    ["autoscaler", nodes, constant("autoscaler-nodes"), "cluster-autoscaler"]
+    ["autoscaler", nodes, getConstant("autoscaler-nodes"), "cluster-autoscaler"]
   ];
+
   return ranges
-    .filter(([, asked, measured]) => asked > measured)
-    .map(([id, asked, measured, source]) => ({
+    .filter(([, actual, measured]) => actual > measured)
+    .map(([id, actual, measured, source]) => ({
       id,
-      message: formatMessage(catalog, `workload/${id}`, {asked, measured}),
+      message: formatMessage(catalog, `workload/${id}`, {asked: actual, measured}),
       source
     }));
 }
