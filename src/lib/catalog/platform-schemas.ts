@@ -43,7 +43,7 @@ export const componentRow = createVersionedRowSchema({
   /** `timesLow` and `timesHigh` are the lowest and highest usage that others reported, as multiples of the figures. */
   timesLow: quantity,
   timesHigh: quantity,
-  /** The plan raises the notice `part-memory/ID` if the high estimate exceeds the planned memory by this many GiB. */
+  /** The notice `part-memory/ID` appears if the high memory estimate is more than this far above the likely one. */
   warnsFromGiB: orNull(quantity),
   /** The component that the demand model also sizes. The plan uses the larger of the two results. */
   standsFor: orNull(oneOf(["prometheus"])),
