@@ -1,12 +1,14 @@
+// Describes how the sizing bases (calculated, the guide, or the larger of the two) differ for limits and notices.
+
 import type {Scenario} from "../../scenario/fields.js";
 
-/** What follows from a basis besides the lines of the bill, which basis.ts chooses. */
+/** The properties of a sizing basis. cluster/basis.ts defines how each basis builds its BOM lines. */
 interface Traits {
-  /** Whether the guide's tiers size the plan, and so its targets and notices count. */
+  /** Whether the guide's scale tiers size the plan, in which case the guide's targets and notices apply. */
   readonly byTier: boolean;
-  /** Whether nodes grow with what they carry, up to the largest there are, or limits are shares of them as they stand. */
+  /** Whether nodes grow with their load. If so, limits use the largest available node instead of the planned node. */
   readonly nodesGrow: boolean;
-  /** Whether it is known what runs on the nodes; where not, the guide's cap of clusters takes the place of its limits. */
+  /** Whether the plan models the platform. If not, the guide's cluster cap replaces the platform's limits. */
   readonly hasPlatform: boolean;
 }
 

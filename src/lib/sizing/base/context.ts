@@ -1,3 +1,6 @@
+// Defines the context that every sizing formula reads its inputs from. Also converts a share of the fleet into counts
+// of machines and Kubernetes objects.
+
 import type {Constant, LimitRow, ObjectKind} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {hasReached} from "../../catalog/versions.js";
@@ -30,69 +33,78 @@ import type {ClusterClass, Field} from "../../scenario/field-kinds.js";
 import {type FieldKey, fields, type Scenario} from "../../scenario/fields.js";
 import {sumOfClasses} from "../../scenario/parse.js";
 
-const CONSTANTS = "demand/constants.csv";
-const LIMITS = "limits.csv";
+const CONSTANTS_FILE = "demand/constants.csv";
+const LIMITS_FILE = "limits.csv";
 
+/** The scenario and catalog of one plan, with accessors that return their numbers as explainable values. */
 export interface SizingContext {
   readonly scenario: Scenario;
   readonly catalog: Catalog;
+  /** Returns the low, likely and high value of a row in demand/constants.csv. */
   readonly constant: (id: string) => Estimate<Value>;
+  /** Returns the value of a row in rules.csv. */
   readonly rule: (id: string) => Value;
+  /** Returns the value of a row in limits.csv. */
   readonly limit: (id: string) => Value;
   readonly counts: UnitCounts;
+  /** Returns the value of a numeric scenario field. */
   readonly input: (key: FieldKey) => Value;
 }
 
-/** What does not depend on the scenario: made once for a catalogue, not for every plan. */
-const sharedOf = memoize((catalog: Catalog, _way: Evaluator, isOld: boolean) => ({
-  constant: memoize((id: string) => constantOf(constantFor(id, isOld, catalog), catalog)),
+/** Returns the lookups that do not depend on the scenario. They are cached per catalog and shared between plans. */
+const getCatalogLookups = memoize((catalog: Catalog, _evaluator: Evaluator, isBeforeV15: boolean) => ({
+  constant: memoize((id: string) => constantOf(constantFor(id, isBeforeV15, catalog), catalog)),
   rule: memoize((id: string) => ruleValue(catalog, id)),
-  limit: memoize((id: string) => fromTable(LIMITS, limitRowOf(id, catalog), "value")),
-  countsOf: memoize((provider: Provider) => unitCounts(catalog, provider))
+  limit: memoize((id: string) => fromTable(LIMITS_FILE, limitRowOf(id, catalog), "value")),
+  getUnitCounts: memoize((provider: Provider) => computeUnitCounts(catalog, provider))
 }));
 
-/** One for a scenario, whoever asks: what is remembered by its context is worked out once for a plan. */
+/** Returns the sizing context of a scenario. All callers share one instance, so it can serve as a memoization key. */
 export const createSizingContext = memoize(
   (scenario: Scenario, catalog: Catalog): SizingContext => {
-    const {constant, rule, limit, countsOf} = sharedOf(catalog, currentEvaluator(), isOfRun2023(scenario.capiVersion));
+    const isBeforeV15 = isOfRun2023(scenario.capiVersion);
+    const {constant, rule, limit, getUnitCounts} = getCatalogLookups(catalog, currentEvaluator(), isBeforeV15);
     const input = memoize((key: FieldKey) => {
       const {label, unit = ""}: Field = fields[key];
       return fromScenario(key, label, unit, Number(scenario[key]));
     });
-    return {scenario, catalog, constant, rule, limit, counts: countsOf(scenario.provider), input};
+    return {scenario, catalog, constant, rule, limit, counts: getUnitCounts(scenario.provider), input};
   },
   (scenario, catalog) => [currentEvaluator(), catalog, scenario]
 );
 
+/** Returns whether a Cluster API version is older than v1.5, like the releases that Metal3 benchmarked in 2023. */
 export const isOfRun2023 = memoize((capiVersion: string) => !hasReached(capiVersion, "v1.5"));
 
-/** The row of a constant: where the releases that Metal3 measured in 2023 differ, they have one of their own. */
-export function constantFor(id: string, isOld: boolean, {constants}: Catalog): string {
-  const usual = id.replace(/-to-v1\.4$/, "");
-  return (isOld && constants.find((row) => row.id === `${usual}-to-v1.4`)?.id) || usual;
+/** Returns the ID of a constant's row. Cluster API versions before v1.5 use its `-to-v1.4` variant if there is one. */
+export function constantFor(id: string, isBeforeV15: boolean, {constants}: Catalog): string {
+  const baseId = id.replace(/-to-v1\.4$/, "");
+  return (isBeforeV15 && constants.find((row) => row.id === `${baseId}-to-v1.4`)?.id) || baseId;
 }
 
 export function limitRowOf(id: string, catalog: Catalog): LimitRow {
-  return rowById(catalog.limits, id, LIMITS);
+  return rowById(catalog.limits, id, LIMITS_FILE);
 }
 
 export function constantRowOf(id: string, catalog: Catalog): Constant {
-  return rowById(catalog.constants, id, CONSTANTS);
+  return rowById(catalog.constants, id, CONSTANTS_FILE);
 }
 
 export function constantOf(id: string, catalog: Catalog): Estimate<Value> {
-  return estimateIn(CONSTANTS, catalog.constants, id);
+  return estimateIn(CONSTANTS_FILE, catalog.constants, id);
 }
 
+/** Computes a demand figure from a formula or a tagged template, with the label and unit registered for its key. */
 export function figureOf(key: DemandFigure): (template: TemplateStringsArray, ...terms: Operand[]) => Estimate<Value>;
 export function figureOf(key: DemandFigure, rule: Formula, ...terms: Operand[]): Estimate<Value>;
 export function figureOf(key: DemandFigure, rule?: Formula, ...terms: Operand[]): unknown {
   const {label, unit} = demandFigures[key];
   if (rule) return estimateOf(figure(label, unit, rule, ...terms));
-  return (template: TemplateStringsArray, ...inIt: Operand[]) => estimateOf(figure(label, unit)(template, ...inIt));
+  return (template: TemplateStringsArray, ...operands: Operand[]) =>
+    estimateOf(figure(label, unit)(template, ...operands));
 }
 
-const usualSizes = {
+const defaultSizeRules = {
   workerGiB: "worker-memory",
   controlPlaneVcpu: "workload-control-plane-vcpu",
   controlPlaneGiB: "workload-control-plane-memory"
@@ -105,45 +117,52 @@ const machineSizeLabels = {
   controlPlaneGiB: "Memory per control plane machine (GiB)"
 } as const;
 
-/** What a machine of a workload cluster has: as entered, or a usual size. */
-export function machineSize(key: "workerVcpu" | keyof typeof usualSizes, context: SizingContext): Value {
-  const own = context.scenario.machineSizes[key];
-  if (own !== undefined) return fromScenario("machineSizes", machineSizeLabels[key], "", own);
-  return key === "workerVcpu" ? context.constant("vcpu-per-worker").likely : context.rule(usualSizes[key]);
+/** Returns the vCPU or memory (GiB) of a workload cluster machine: the scenario's value, or else the default. */
+export function machineSize(key: "workerVcpu" | keyof typeof defaultSizeRules, context: SizingContext): Value {
+  const entered = context.scenario.machineSizes[key];
+  if (entered !== undefined) return fromScenario("machineSizes", machineSizeLabels[key], "", entered);
+  return key === "workerVcpu" ? context.constant("vcpu-per-worker").likely : context.rule(defaultSizeRules[key]);
 }
 
-/** With the range of usual workers, unless their size was entered. */
+/** Returns the vCPU per workload cluster worker: the scenario's value, or else a range of typical sizes. */
 export const workerVcpu = (context: SizingContext): Operand =>
   context.scenario.machineSizes.workerVcpu ? machineSize("workerVcpu", context) : context.constant("vcpu-per-worker");
 
+/** A management cluster's share of the fleet, broken down into control plane machines, workers and their groups. */
 export interface ClusterLoad extends FleetShare {
   readonly controlPlaneMachines: Value;
   readonly workers: Value;
   readonly machineDeployments: Value;
-  /** Workers in pools, of one's own or of a managed cluster, and those of their machines that are Machine objects. */
+  /** The machine pools, if the workers run in pools instead of MachineDeployments. */
   readonly pools?: {
     readonly kind: keyof typeof poolUnits;
     readonly count: Value;
+    /** The number of pool machines that have a Machine object. */
     readonly machineObjects: Value;
   };
 }
 
-/** Management clusters have the classes of the fleet in its proportions: their parts are then not whole numbers. */
-export function computeClusterLoad(part: FleetShare, context: SizingContext): ClusterLoad {
-  const {id, region, clusters, machines} = part;
+/**
+ * Breaks a share of the fleet down into control plane machines, workers and MachineDeployments or pools. Each share
+ * has the same mix of cluster profiles as the fleet, so the counts can be fractional.
+ */
+export function computeClusterLoad(fleetShare: FleetShare, context: SizingContext): ClusterLoad {
+  const {id, region, clusters, machines} = fleetShare;
   const {scenario} = context;
   const {controlPlaneMachines, machineDeployments} = scenario.classes.length
-    ? shareOfClasses(part, context)
-    : alike(part, context);
+    ? countProfileShare(fleetShare, context)
+    : countUniformClusters(fleetShare, context);
+
   const workers = figure("Workers", "machines", clampedDifference, machines, controlPlaneMachines);
   return withPools({id, region, clusters, machines, controlPlaneMachines, workers, machineDeployments}, context);
 }
 
 /**
- * One machine of each cluster is its control plane, where it has any. Its others are not taken off: the demand would
- * fall where the same machines are spread over more clusters.
+ * Counts control plane machines and MachineDeployments in a fleet without cluster profiles. The MachineDeployment cap
+ * subtracts at most one control plane machine per cluster. Subtracting all of them would make demand fall when the
+ * same machines are spread over more clusters.
  */
-function alike({clusters, machines}: FleetShare, {input}: SizingContext) {
+function countUniformClusters({clusters, machines}: FleetShare, {input}: SizingContext) {
   return {
     controlPlaneMachines: figure("Control plane machines", "machines")`
       min({machines}${machines}, {control plane machines per cluster}${input("controlPlaneMachines")}
@@ -155,13 +174,15 @@ function alike({clusters, machines}: FleetShare, {input}: SizingContext) {
   };
 }
 
-function shareOfClasses({clusters, machines}: FleetShare, {scenario: {classes}}: SizingContext) {
+function countProfileShare({clusters, machines}: FleetShare, {scenario: {classes}}: SizingContext) {
   const sums = sumOfClasses(classes);
-  const total = (what: string, unit: string, number: number) =>
-    fromScenario("classes", `${what} in all cluster profiles`, unit, number);
-  const each = (of: (row: ClusterClass) => number) => classes.reduce((sum, row) => sum + row.clusters * of(row), 0);
-  const controlPlane = each((row) => row.controlPlaneMachines);
-  const deployments = each(({machineDeployments, workers}) => Math.min(machineDeployments, workers));
+  const total = (quantity: string, unit: string, number: number) =>
+    fromScenario("classes", `${quantity} in all cluster profiles`, unit, number);
+  const sumOverProfiles = (getCount: (row: ClusterClass) => number) =>
+    classes.reduce((sum, row) => sum + row.clusters * getCount(row), 0);
+  const controlPlane = sumOverProfiles((row) => row.controlPlaneMachines);
+  const deployments = sumOverProfiles(({machineDeployments, workers}) => Math.min(machineDeployments, workers));
+
   return {
     controlPlaneMachines: figure("Control plane machines", "machines")`
       {machines}${machines} / {fleet machines}${total("Machines", "machines", sums.machines)}
@@ -172,22 +193,23 @@ function shareOfClasses({clusters, machines}: FleetShare, {scenario: {classes}}:
   };
 }
 
-/** How many of a management cluster's clusters are of some classes: it has all classes in the proportions of the fleet. */
+/** Returns how many of `clusters` belong to the given cluster profiles, assuming the fleet's mix of profiles. */
 export function clustersOfClasses(
   label: string,
   clusters: Value,
-  which: string,
-  some: readonly ClusterClass[],
+  profileDescription: string,
+  profiles: readonly ClusterClass[],
   {classes}: Scenario
 ): Value {
-  const total = (of: string, rows: readonly ClusterClass[]) =>
-    fromScenario("classes", `Clusters in ${of}`, "clusters", sumOfClasses(rows).clusters);
+  const total = (description: string, rows: readonly ClusterClass[]) =>
+    fromScenario("classes", `Clusters in ${description}`, "clusters", sumOfClasses(rows).clusters);
   return figure(label, "clusters")`
     {clusters}${clusters} / {fleet clusters}${total("all cluster profiles", classes)}
-    × {matching fleet clusters}${total(`profiles ${which}`, some)}`;
+    × {matching fleet clusters}${total(`profiles ${profileDescription}`, profiles)}`;
 }
 
-export const fleetLoad = (context: SizingContext) =>
+/** Returns the load of the whole fleet, as if one management cluster managed all of it. */
+export const fleetLoad = (context: SizingContext): ClusterLoad =>
   computeClusterLoad(
     {id: "fleet", region: "", clusters: context.input("clusters"), machines: context.input("machines")},
     context
@@ -195,17 +217,23 @@ export const fleetLoad = (context: SizingContext) =>
 
 const poolUnits = {"machine-pools": "machinePool", "managed-pools": "managedPool"} as const;
 
-/** Each pool stands in the place of a MachineDeployment. Source: Cluster API v1.14.0, core/reconcilers/machinepool. */
+/**
+ * Replaces each MachineDeployment with a machine pool if the scenario uses pools and the provider supports them.
+ * Source: Cluster API v1.14.0, core/reconcilers/machinepool.
+ */
 function withPools(load: ClusterLoad, {scenario, catalog}: SizingContext): ClusterLoad {
   const {provider, workersIn} = scenario;
   if (workersIn === "machine-deployments") return load;
   const kind = workersIn === "pool-machines" ? "machine-pools" : workersIn;
   const units = kindsOf(catalog, provider).flatMap((row) => (row.provider === provider ? [row.per] : []));
   if (!units.includes(poolUnits[kind])) return load;
+
   const none = (label: string) => fromScenario("workersIn", label, "objects", 0);
-  const isEach = workersIn === "pool-machines" || (kind === "machine-pools" && factsOf(provider).poolsHaveMachines);
-  const hasMachines = isEach && units.includes("poolMachine");
+  const wantsMachineObjects =
+    workersIn === "pool-machines" || (kind === "machine-pools" && factsOf(provider).poolsHaveMachines);
+  const hasMachines = wantsMachineObjects && units.includes("poolMachine");
   const machineObjects = hasMachines ? load.workers : none("Machine objects in pools");
+
   return {
     ...load,
     machineDeployments: none("MachineDeployments"),
@@ -213,7 +241,7 @@ function withPools(load: ClusterLoad, {scenario, catalog}: SizingContext): Clust
   };
 }
 
-/** The load as Cluster API sees it: machines of pools are none where the provider makes no object for each. */
+/** Returns the load with `machines` reduced to those that have a Machine object. Pool machines may have none. */
 export function withMachineObjects(load: ClusterLoad): ClusterLoad {
   const {id, region, clusters, controlPlaneMachines, workers, machineDeployments, pools} = load;
   if (!pools) return load;
@@ -221,64 +249,89 @@ export function withMachineObjects(load: ClusterLoad): ClusterLoad {
   return {id, region, clusters, machines, controlPlaneMachines, workers, machineDeployments, pools};
 }
 
+/** The size of a fleet, or of a share of it, in workload clusters and machines. */
 export interface PartLoad {
   readonly clusters: Value;
   readonly machines: Value;
 }
 
+/** The workload clusters and machines that one management cluster manages. */
 export interface FleetShare extends PartLoad {
+  /** The ID of the management cluster, such as "mc1". */
   readonly id: string;
   readonly region: string;
 }
 
-type Per = (typeof perUnits)[number];
-type PerUnit = Readonly<Record<Per, Value>>;
+type LoadUnit = (typeof perUnits)[number];
 
-type UnitCounts = ReturnType<typeof unitCounts>;
+/** One value for each unit that objects are counted by, such as cluster, MachineDeployment or worker. */
+export type ValuePerLoadUnit = Readonly<Record<LoadUnit, Value>>;
 
-const KINDS = "demand/object-kinds.csv";
-
-/** kB for each unit. A row without objects has the bytes that its unit adds to an object of another row. */
-export function sizeOfKind(row: ObjectKind): Value {
-  const [size, bytes] = [figure(`${row.type} size`, "kB"), fromTable(KINDS, row, "bytes")];
-  return row.count ? size`(${fromTable(KINDS, row, "count")} × ${bytes}) / 1000` : size`${bytes} / 1000`;
+/** The objects, bytes and metric series that each cluster, machine or other unit adds to a management cluster. */
+interface UnitCounts {
+  readonly objects: ValuePerLoadUnit;
+  readonly customResources: ValuePerLoadUnit;
+  readonly secrets: ValuePerLoadUnit;
+  /** The stored size of custom resources, in kB. */
+  readonly customKB: ValuePerLoadUnit;
+  /** The stored size of built-in Kubernetes objects, in kB. */
+  readonly nativeKB: ValuePerLoadUnit;
+  /** The number of custom resources that belong to the infrastructure provider. */
+  readonly providerObjects: ValuePerLoadUnit;
+  /** The size of the objects that the infrastructure provider caches, in kB. */
+  readonly cachedKB: ValuePerLoadUnit;
+  readonly series: ValuePerLoadUnit;
 }
 
-export const bytesOfKind = ({count, bytes}: ObjectKind) => (count || 1) * bytes;
+const OBJECT_KINDS_FILE = "demand/object-kinds.csv";
 
-function unitCounts(catalog: Catalog, provider: Provider) {
+/**
+ * Returns the kB that an object kind stores per cluster, machine or other unit. A row with a count of zero gives the
+ * bytes that its unit adds to an object of another row.
+ */
+export function sizeOfKind(row: ObjectKind): Value {
+  const size = figure(`${row.type} size`, "kB");
+  const bytes = fromTable(OBJECT_KINDS_FILE, row, "bytes");
+  return row.count ? size`(${fromTable(OBJECT_KINDS_FILE, row, "count")} × ${bytes}) / 1000` : size`${bytes} / 1000`;
+}
+
+/** Returns the bytes that an object kind stores per cluster, machine or other unit, as a plain number. */
+export const bytesOfKind = ({count, bytes}: ObjectKind): number => (count || 1) * bytes;
+
+function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
   const kinds = kindsOf(catalog, provider);
   const customResources = kinds.filter(({customResource}) => customResource);
   const native = kinds.filter(({customResource}) => !customResource);
   const secrets = kinds.filter(({type}) => type === "Secret");
-  const count = (row: ObjectKind) => fromTable(KINDS, row, "count");
+  const count = (row: ObjectKind) => fromTable(OBJECT_KINDS_FILE, row, "count");
+
   return {
-    objects: sums("Objects", "objects", kinds, count),
-    customResources: sums("Custom resources", "objects", customResources, count),
-    secrets: sums("Secrets", "objects", secrets, count),
-    customKB: sums("Custom resource size", "kB", customResources, sizeOfKind),
-    nativeKB: sums("Built-in object size", "kB", native, sizeOfKind),
-    ownObjects: sums("Provider objects", "objects", ownKinds(catalog, provider), count),
-    cachedKB: sums("Provider cache size", "kB", cachedKinds(catalog, provider), sizeOfKind),
-    series: sums("Series", "series", catalog.seriesPerObject, (row) =>
+    objects: sumByUnit("Objects", "objects", kinds, count),
+    customResources: sumByUnit("Custom resources", "objects", customResources, count),
+    secrets: sumByUnit("Secrets", "objects", secrets, count),
+    customKB: sumByUnit("Custom resource size", "kB", customResources, sizeOfKind),
+    nativeKB: sumByUnit("Built-in object size", "kB", native, sizeOfKind),
+    providerObjects: sumByUnit("Provider objects", "objects", listProviderResourceKinds(catalog, provider), count),
+    cachedKB: sumByUnit("Provider cache size", "kB", listCachedKinds(catalog, provider), sizeOfKind),
+    series: sumByUnit("Series", "series", catalog.seriesPerObject, (row) =>
       fromTable("demand/series-per-object.csv", row, "series")
     )
   };
 
-  function sums<R extends SourcedRow & {per: Per}>(
-    what: string,
+  function sumByUnit<R extends SourcedRow & {per: LoadUnit}>(
+    quantity: string,
     unit: string,
     rows: readonly R[],
     value: (row: R) => Value
-  ): PerUnit {
-    const terms = (per: Per) => rows.flatMap((row) => (row.per === per ? [withLocation(row.id, value(row))] : []));
-    const sum = (per: Per) => sumValues(`${what} per ${perLabels[per]}`, unit, terms(per));
-    return Object.fromEntries(perUnits.map((per) => [per, sum(per)])) as PerUnit;
+  ): ValuePerLoadUnit {
+    const terms = (per: LoadUnit) => rows.flatMap((row) => (row.per === per ? [withLocation(row.id, value(row))] : []));
+    const sum = (per: LoadUnit) => sumValues(`${quantity} per ${perLabels[per]}`, unit, terms(per));
+    return Object.fromEntries(perUnits.map((per) => [per, sum(per)])) as ValuePerLoadUnit;
   }
 }
 
-/** Units that a load has none of are left out. */
-export function unitsOf(load: ClusterLoad): Partial<PerUnit> {
+/** Returns the number of clusters, machines, MachineDeployments and pools in a load, omitting units it does not use. */
+export function unitsOf(load: ClusterLoad): Partial<ValuePerLoadUnit> {
   const {clusters: cluster, controlPlaneMachines: controlPlaneMachine, pools} = load;
   if (!pools) return {cluster, machineDeployment: load.machineDeployments, controlPlaneMachine, worker: load.workers};
   const {kind, count, machineObjects} = pools;
@@ -287,10 +340,10 @@ export function unitsOf(load: ClusterLoad): Partial<PerUnit> {
     : {cluster, controlPlaneMachine, managedPool: count};
 }
 
-/** Unit counts times the units of a load; sizes in kB come to MB by a rule of their own. */
+/** Multiplies each per-unit count by the load's number of that unit and sums them. Pass a formula to convert units. */
 export function countIn(
   {label, unit}: {label: string; unit: string},
-  counts: PerUnit,
+  counts: ValuePerLoadUnit,
   load: ClusterLoad,
   rule = sumOfProducts
 ): Value {
@@ -300,24 +353,34 @@ export function countIn(
   return figure(label, unit, rule, ...terms);
 }
 
-/** The kinds of objects that a provider's clusters have, the same list each time. */
+/** Returns the object kinds that a provider's clusters create. The array is cached, so it can be a memoization key. */
 export const kindsOf = memoize(
   ({objectKinds}: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] =>
     objectKinds.filter((row) => row.provider === null || row.provider === provider)
 );
 
-function ownKinds(catalog: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] {
+function listProviderResourceKinds(catalog: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] {
   return kindsOf(catalog, provider).filter((row) => row.provider === provider && row.customResource);
 }
 
-/** The kinds that a provider's manager keeps in memory: its own, and what else it reads through its cache. */
-function cachedKinds(catalog: Pick<Catalog, "objectKinds" | "cachedKinds">, provider: Provider): readonly ObjectKind[] {
-  const own = ownKinds(catalog, provider);
+/** Returns the kinds that a provider's manager keeps in memory: its custom resources and the other kinds it caches. */
+function listCachedKinds(
+  catalog: Pick<Catalog, "objectKinds" | "cachedKinds">,
+  provider: Provider
+): readonly ObjectKind[] {
+  const providerKinds = listProviderResourceKinds(catalog, provider);
   const others = catalog.cachedKinds.filter((row) => row.provider === null || row.provider === provider);
-  return kindsOf(catalog, provider).filter((row) => own.includes(row) || others.some(({type}) => type === row.type));
+  return kindsOf(catalog, provider).filter(
+    (row) => providerKinds.includes(row) || others.some(({type}) => type === row.type)
+  );
 }
 
-/** Clusters count beside machines: their own objects are written again and again until a control plane is ready. */
+/**
+ * Estimates the work, such as etcd writes or CPU seconds, to create all clusters and machines. Clusters count in
+ * addition to machines, because their objects are rewritten repeatedly until the control plane is ready.
+ *
+ * @param id the prefix of the `-per-cluster` and `-per-machine` constants
+ */
 export function creationLoad(
   quantity: {readonly label: string; readonly unit: string},
   id: string,

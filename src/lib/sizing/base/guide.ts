@@ -1,3 +1,6 @@
+// Reads sizes from the two guides: the scale tiers and BOM tables of the NKP scaling guide (source S001), and the
+// control plane sizing ladder (source S000).
+
 import type {BillRow, Edition, Rung, Tier} from "../../catalog/schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {type TierId, tierIds} from "../../catalog/vocabulary.js";
@@ -19,61 +22,73 @@ import {rowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
 import type {PartLoad, SizingContext} from "./context.js";
 
-const TIERS = "guide/tiers.csv";
+const TIERS_FILE = "guide/tiers.csv";
 
+/** The scale tier of a fleet in the NKP scaling guide, and the fleet's position within that tier. */
 export interface FleetTier {
   readonly id: TierId;
   readonly byClusters: TierId;
   readonly byMachines: TierId;
-  /** Where in its tier the fleet lies, 0 to 1; 1 in extreme. */
+  /** The fleet's position within its scale tier, from 0 to 1. It is always 1 in the Extreme tier. */
   readonly position: Value;
-  /** Clusters and machines ask for different tiers; the larger one counts. */
+  /** Whether the cluster count and the machine count fall into different tiers. The larger tier applies. */
   readonly conflict: boolean;
-  /** One more cluster or machine would change the tier. */
+  /** Whether one more cluster or machine would change the tier. */
   readonly boundary: boolean;
 }
 
-/** The tier of a fleet by clusters and by machines, the larger of the two. Source: S001, Scale Tiers Overview. */
+/**
+ * Returns a fleet's scale tier: the larger of its tiers by clusters and by machines. Source: S001, Scale Tiers
+ * Overview.
+ */
 export const tierOf = memoize(({catalog, input}: SizingContext): FleetTier => {
-  const [clusters, machines] = [input("clusters"), input("machines")];
+  const clusters = input("clusters");
+  const machines = input("machines");
   const byClusters = branchOn((count) => tierByClusters(count, catalog), clusters);
   const byMachines = branchOn((count) => tierByMachines(count, catalog), machines);
-  const tier = larger(byClusters, byMachines);
-  const [some, all] = [representativeNumber(clusters), representativeNumber(machines)];
+  const tier = takeLargerTier(byClusters, byMachines);
+  const clusterCount = representativeNumber(clusters);
+  const machineCount = representativeNumber(machines);
+
   return {
     id: tier.id,
     byClusters: byClusters.id,
     byMachines: byMachines.id,
     position: positionIn(tier, clusters, machines),
     conflict: byClusters !== byMachines,
-    boundary: [tierFor(some + 1, all, catalog), tierFor(some, all + 1, catalog)].some((next) => next !== tier)
+    boundary: [
+      selectTier(clusterCount + 1, machineCount, catalog),
+      selectTier(clusterCount, machineCount + 1, catalog)
+    ].some((next) => next !== tier)
   };
 });
 
 /** Returns the scale tier of a fleet: the larger of its tier by clusters and its tier by machines. */
 export function findScaleTier({clusters, machines}: Pick<Scenario, "clusters" | "machines">, catalog: Catalog): TierId {
-  return tierFor(clusters, machines, catalog).id;
+  return selectTier(clusters, machines, catalog).id;
 }
 
-function tierFor(clusters: number, machines: number, catalog: Catalog): Tier {
-  return larger(tierByClusters(clusters, catalog), tierByMachines(machines, catalog));
+function selectTier(clusters: number, machines: number, catalog: Catalog): Tier {
+  return takeLargerTier(tierByClusters(clusters, catalog), tierByMachines(machines, catalog));
 }
 
-const withoutEnd = formula("1, because the scale tier has no upper bound", "value", "lower bound");
+const unboundedTierFormula = formula("1, because the scale tier has no upper bound", "value", "lower bound");
 
+/** Returns a fleet's position within a scale tier, from 0 to 1, by clusters or machines, whichever is higher. */
 export function positionIn(tier: Tier, clusters: Value, machines: Value): Value {
   const share = (name: "clusters" | "machines", value: Value) => {
-    const [from, to] = [`${name}From`, `${name}To`] as const;
-    const low = fromTable(TIERS, tier, from);
+    const from = `${name}From` as const;
+    const to = `${name}To` as const;
+    const low = fromTable(TIERS_FILE, tier, from);
     const label = `Position in the scale tier, by ${name}`;
-    if (tier[to] === null) return figure(label, "", withoutEnd, value, low);
-    return figure(label, "", position, value, low, fromTable(TIERS, tier, to));
+    if (tier[to] === null) return figure(label, "", unboundedTierFormula, value, low);
+    return figure(label, "", position, value, low, fromTable(TIERS_FILE, tier, to));
   };
   return figure(`Position in the ${tier.label} scale tier`, "")`
     max(${share("clusters", clusters)}, ${share("machines", machines)})`;
 }
 
-export const tierNamed = (id: TierId, {tiers}: Catalog): Tier => rowById(tiers, id, TIERS);
+export const tierNamed = (id: TierId, {tiers}: Catalog): Tier => rowById(tiers, id, TIERS_FILE);
 
 function tierByClusters(clusters: number, {tiers}: Catalog): Tier {
   return firstOrLast(tiers, (tier) => tier.clustersTo !== null && clusters <= tier.clustersTo);
@@ -88,61 +103,74 @@ function tierByMachines(machines: number, {tiers}: Catalog): Tier {
 const firstOrLast = (tiers: readonly Tier[], fits: (tier: Tier) => boolean) =>
   (tiers.find(fits) ?? tiers.at(-1)) as Tier;
 
-function larger(a: Tier, b: Tier): Tier {
+function takeLargerTier(a: Tier, b: Tier): Tier {
   return a.rank >= b.rank ? a : b;
 }
 
+/** The layout and number of management clusters that the guide recommends for an XL or Extreme fleet. */
 export interface Advice {
   readonly isHierarchical: boolean;
-  /** Management clusters by the clusters and by the machines of the fleet. */
+  /** The management clusters required by the fleet's cluster count and by its machine count, in that order. */
   readonly counts: readonly [Value, Value];
 }
 
-/** Up to the large tier the guide has one management cluster. Source: S001, XL and Extreme diagrams. */
+/**
+ * Returns the guide's layout recommendation, or `undefined` up to the Large tier, where it uses one management
+ * cluster. Source: S001, XL and Extreme diagrams.
+ */
 export function guideAdvice(context: SizingContext): Advice | undefined {
   const {id} = tierOf(context);
   if (!isBeyondLarge(id)) return undefined;
-  const by = (load: "clusters" | "machines", most: string) =>
+
+  const countBy = (load: "clusters" | "machines", maxRuleId: string) =>
     figure(
       `Management clusters required for the fleet's ${load}`,
       "clusters",
       ceilingOfRatio,
       context.input(load),
-      context.rule(most)
+      context.rule(maxRuleId)
     );
   const counts = [
-    by("clusters", `${id}-clusters-per-management-cluster`),
-    by("machines", "xl-machines-per-management-cluster")
+    countBy("clusters", `${id}-clusters-per-management-cluster`),
+    countBy("machines", "xl-machines-per-management-cluster")
   ] as const;
   return {isHierarchical: id === "extreme", counts};
 }
 
 export const isBeyondLarge = (tier: TierId): tier is "xl" | "extreme" => tier === "xl" || tier === "extreme";
 
-const EDITIONS = "guide/editions.csv";
+const EDITIONS_FILE = "guide/editions.csv";
 
+/** The guide table that sizes a management cluster, and the cluster's position (0 to 1) within the table's ranges. */
 export interface GuidePosition {
   readonly tier: Exclude<TierId, "extreme">;
   readonly position: Value;
 }
 
 /**
- * The table for one management cluster. Up to large it is the table of the part's own tier; in xl and extreme a part
- * from 167 clusters or 3,333 machines on is sized by the XL regional rows. Source: S001; the two limits in rules.csv.
+ * Selects the guide table for one management cluster. Up to the Large tier, its own share of the fleet decides. In an
+ * XL or Extreme fleet, a share of at least 167 clusters or 3,333 machines uses the XL regional table.
+ * Source: S001; both thresholds are in rules.csv.
  */
 export function tableFor(
   {clusters, machines}: PartLoad,
   fleetTier: TierId,
   {catalog, rule}: SizingContext
 ): GuidePosition {
-  const [fromClusters, fromMachines] = [rule("xl-rows-from-clusters"), rule("xl-rows-from-machines")];
-  const tier = branchOn((some, all) => tierFor(some, all, catalog), clusters, machines);
-  const isBelow = (some: number, leastClusters: number, all: number, leastMachines: number) =>
-    some < leastClusters && all < leastMachines;
-  const small = branchOn(isBelow, clusters, fromClusters, machines, fromMachines);
-  if (!isBeyondLarge(tier.id) && (small || !isBeyondLarge(fleetTier)))
+  const fromClusters = rule("xl-rows-from-clusters");
+  const fromMachines = rule("xl-rows-from-machines");
+  const tier = branchOn(
+    (clusterCount, machineCount) => selectTier(clusterCount, machineCount, catalog),
+    clusters,
+    machines
+  );
+  const isBelow = (clusterCount: number, minClusters: number, machineCount: number, minMachines: number) =>
+    clusterCount < minClusters && machineCount < minMachines;
+  const isBelowXlRange = branchOn(isBelow, clusters, fromClusters, machines, fromMachines);
+  if (!isBeyondLarge(tier.id) && (isBelowXlRange || !isBeyondLarge(fleetTier)))
     return {tier: tier.id, position: positionIn(tier, clusters, machines)};
-  const by = (name: "clusters" | "machines", load: Value, from: Value) =>
+
+  const positionBy = (name: "clusters" | "machines", load: Value, from: Value) =>
     figure(
       `Position in the guide's XL range, by ${name}`,
       "",
@@ -154,10 +182,11 @@ export function tableFor(
   return {
     tier: "xl",
     position: figure("Position in the guide's XL range", "")`
-      max(${by("clusters", clusters, fromClusters)}, ${by("machines", machines, fromMachines)})`
+      max(${positionBy("clusters", clusters, fromClusters)}, ${positionBy("machines", machines, fromMachines)})`
   };
 }
 
+/** Returns the distinct guide tables that size the management clusters, smallest first. */
 export function tablesOf(tables: readonly GuidePosition[]): GuidePosition["tier"][] {
   const used = new Set<TierId>(tables.map(({tier}) => tier));
   return tierIds.filter((id): id is GuidePosition["tier"] => used.has(id));
@@ -169,15 +198,23 @@ export const columns = {
   memoryGiB: {name: "memory per node", unit: "GiB"},
   storageGB: {name: "disk per node", unit: "GB"}
 } as const;
+
+/** One of the four numbers that size a node group: node count, vCPU, memory or disk. */
 export type SizeDimension = keyof typeof columns;
 export const columnIds = Object.keys(columns) as SizeDimension[];
 
-export function eachColumn<Each>(of: (column: SizeDimension) => Each): Readonly<Record<SizeDimension, Each>> {
-  return {nodes: of("nodes"), vcpu: of("vcpu"), memoryGiB: of("memoryGiB"), storageGB: of("storageGB")};
+export function eachColumn<T>(compute: (column: SizeDimension) => T): Readonly<Record<SizeDimension, T>> {
+  return {
+    nodes: compute("nodes"),
+    vcpu: compute("vcpu"),
+    memoryGiB: compute("memoryGiB"),
+    storageGB: compute("storageGB")
+  };
 }
 
+/** Returns the BOM lines of one management cluster from a guide table, including the NKP edition's overhead. */
 export function guideRows({tier, position}: GuidePosition, context: SizingContext): BillLineSpec[] {
-  const overhead = overheadOf(context);
+  const overhead = computeEditionOverhead(context);
   const rows = context.catalog.bill.filter(({table}) => table === tier);
   return rows.map((row) => {
     const sizes = eachColumn(sizer(row, position, row.hostsEtcd, overhead));
@@ -193,31 +230,43 @@ const interpolatedWithOverhead = formula(
   "round(({low} + {position} × ({high} − {low})) × (1 + {overhead percentage} / 100))"
 );
 
-/** Reads ranges off a guide row: the bounds are the guide's own, the plan lies between them at the position. */
-export function sizer(row: BillRow, share: Value, isOdd = false, overhead?: Range<Value>) {
+/**
+ * Returns a function that reads a size range from a guide row. The bounds come from the guide, and the planned value
+ * is interpolated between them at `share` (0 to 1).
+ */
+export function sizer(
+  row: BillRow,
+  share: Value,
+  needsOddNodeCount = false,
+  overhead?: Range<Value>
+): (dimension: SizeDimension) => Range<Value> {
   return (column: SizeDimension): Range<Value> => {
     const {name, unit} = columns[column];
     const label = `${row.component}: ${name}`;
-    const [low, high] = [fromTable(BILL, row, `${column}Low`), fromTable(BILL, row, `${column}High`)];
+    const low = fromTable(BILL, row, `${column}Low`);
+    const high = fromTable(BILL, row, `${column}High`);
+
     if (overhead && (column === "vcpu" || column === "memoryGiB"))
       return {
         low: figure(label, unit, withOverhead, low, overhead.low),
         plan: figure(label, unit, interpolatedWithOverhead, low, share, high, overhead.plan),
         high: figure(label, unit, withOverhead, high, overhead.high)
       };
-    const rule = isOdd && column === "nodes" ? interpolatedOdd : interpolated;
+    const rule = needsOddNodeCount && column === "nodes" ? interpolatedOdd : interpolated;
     return {low, plan: figure(label, unit, rule, share, low, high), high};
   };
 }
 
 const withOverhead = formula("round({size} × (1 + {overhead percentage} / 100))");
 
-/** The edition's overhead in per cent, or undefined for the baseline. Source: S001; half way between is the plan. */
-function overheadOf({scenario, catalog, rule}: SizingContext): Range<Value> | undefined {
+/**
+ * Returns the NKP edition's overhead in percent, planned at the midpoint, or `undefined` if it has none. Source: S001.
+ */
+function computeEditionOverhead({scenario, catalog, rule}: SizingContext): Range<Value> | undefined {
   const row = editionRow(scenario.edition, catalog);
   if (!row || row.overheadHigh === 0) return undefined;
-  const low = fromTable(EDITIONS, row, "overheadLow");
-  const high = fromTable(EDITIONS, row, "overheadHigh");
+  const low = fromTable(EDITIONS_FILE, row, "overheadLow");
+  const high = fromTable(EDITIONS_FILE, row, "overheadHigh");
   return {low, plan: figure(`${row.label} overhead`, "%", unrounded, rule("edition-plan-share"), low, high), high};
 }
 
@@ -225,27 +274,47 @@ export function editionRow(edition: Scenario["edition"], catalog: Catalog): Edit
   return catalog.editions.find(({id}) => id === edition);
 }
 
-const LADDER = "ladder/control-plane.csv";
+const LADDER_FILE = "ladder/control-plane.csv";
 
-export type LadderRung = ReturnType<typeof rungAt>;
+/** The replica count and resources of etcd or the API server, according to the control plane sizing ladder. */
+interface LadderReplicaSizing {
+  readonly count: Value;
+  readonly vcpu: Value;
+  readonly memoryGiB: Value;
+  readonly totalVcpu: Value;
+  readonly totalMemoryGiB: Value;
+}
+
+/** The control plane sizes that the sizing tables of source S000 give for a fleet size. */
+export interface LadderRung {
+  /** Whether the fleet is smaller than the first table row, whose sizes are then used. */
+  readonly clamped: boolean;
+  /** Whether the fleet exceeds the last table row. There, S000 gives no sizes and recommends sharding everything. */
+  readonly sharded: boolean;
+  readonly etcd: LadderReplicaSizing;
+  readonly apiServer: LadderReplicaSizing;
+  readonly controller: {readonly vcpu: Value; readonly memoryGiB: Value};
+  readonly source: string;
+}
 
 export const upToOdd = formula("up to odd({low} + {position} × ({high} − {low}))", "position", "low", "high");
 
 /**
- * S000's ladder at a number of clusters and machines, whichever asks for more: linear in the logarithm between its
- * anchors, etcd members up to the next odd number. Source: S000, Resource Sizing Tables.
+ * Interpolates control plane sizes between the ladder's rows on a logarithmic scale, by clusters or machines,
+ * whichever requires more. etcd members are rounded up to an odd number. Source: S000, Resource Sizing Tables.
  */
-export function rungAt(clusters: Value, machines: Value, catalog: Catalog) {
-  const byClusters = place(clusters, "clusters", catalog);
-  const byMachines = place(machines, "machines", catalog);
+export function rungAt(clusters: Value, machines: Value, catalog: Catalog): LadderRung {
+  const byClusters = locateOnLadder(clusters, "clusters", catalog);
+  const byMachines = locateOnLadder(machines, "machines", catalog);
   const depth = ({index, share}: typeof byClusters) => index + numberOf(share);
   const {index, share} = depth(byMachines) > depth(byClusters) ? byMachines : byClusters;
-  const [low, high] = anchorsAt(index, catalog);
-  const between = (label: string, unit: string, column: NumberColumn<Rung>, rule = interpolated) =>
-    figure(label, unit, rule, share, fromTable(LADDER, low, column), fromTable(LADDER, high, column));
-  const group = (name: string, of: "etcd" | "apiServer", each: string, count: Value) => {
-    const vcpu = between(`vCPU per ${each}`, "vCPU", `${of}Vcpu`);
-    const memoryGiB = between(`Memory per ${each}`, "GiB", `${of}MemoryGiB`);
+  const [low, high] = getAdjacentLadderRows(index, catalog);
+
+  const interpolate = (label: string, unit: string, column: NumberColumn<Rung>, rule = interpolated) =>
+    figure(label, unit, rule, share, fromTable(LADDER_FILE, low, column), fromTable(LADDER_FILE, high, column));
+  const sizeReplicas = (name: string, columnPrefix: "etcd" | "apiServer", replicaName: string, count: Value) => {
+    const vcpu = interpolate(`vCPU per ${replicaName}`, "vCPU", `${columnPrefix}Vcpu`);
+    const memoryGiB = interpolate(`Memory per ${replicaName}`, "GiB", `${columnPrefix}MemoryGiB`);
     const totalVcpu = figure(`${name}: total vCPU`, "vCPU", product, count, vcpu);
     return {
       count,
@@ -255,17 +324,21 @@ export function rungAt(clusters: Value, machines: Value, catalog: Catalog) {
       totalMemoryGiB: figure(`${name}: total memory`, "GiB", product, count, memoryGiB)
     };
   };
+
   const last = catalog.ladder.at(-1) ?? high;
   return {
-    /** The size lies below the first anchor, whose figures stand here. */
     clamped: numberOf(clusters) < low.clusters && numberOf(machines) < low.machines,
-    /** Beyond the last anchor S000 gives no sizes: several etcd clusters, API server and controllers sharded. */
     sharded: numberOf(clusters) > last.clusters || numberOf(machines) > last.machines,
-    etcd: group("etcd", "etcd", "etcd member", between("etcd members", "members", "etcdMembers", upToOdd)),
-    apiServer: group("API server", "apiServer", "API server", between("API servers", "servers", "apiServers")),
+    etcd: sizeReplicas("etcd", "etcd", "etcd member", interpolate("etcd members", "members", "etcdMembers", upToOdd)),
+    apiServer: sizeReplicas(
+      "API server",
+      "apiServer",
+      "API server",
+      interpolate("API servers", "servers", "apiServers")
+    ),
     controller: {
-      vcpu: between("vCPU per controller", "vCPU", "controllerVcpu"),
-      memoryGiB: between("Memory per controller", "GiB", "controllerMemoryGiB")
+      vcpu: interpolate("vCPU per controller", "vCPU", "controllerVcpu"),
+      memoryGiB: interpolate("Memory per controller", "GiB", "controllerMemoryGiB")
     },
     source: low.source
   };
@@ -277,18 +350,19 @@ export const interpolated = formula("round({low} + {position} × ({high} − {lo
 
 const logPosition = formula("max(0, min(1, ln({value} / {lower bound}) / ln({upper bound} / {lower bound})))");
 
-/** Between which anchors a value lies, and how far from the lower to the upper one, 0 to 1. */
-function place(value: Value, column: "clusters" | "machines", catalog: Catalog) {
+/** Returns the index of the ladder row at or below a value, and the value's position (0 to 1) toward the next row. */
+function locateOnLadder(value: Value, column: "clusters" | "machines", catalog: Catalog) {
   const size = numberOf(value);
   const below = catalog.ladder.findLastIndex((rung) => rung[column] <= size);
   const index = Math.min(Math.max(0, below), catalog.ladder.length - 2);
-  const [low, high] = anchorsAt(index, catalog);
-  const anchors = [low, high].map((rung) => fromTable(LADDER, rung, column));
+  const [low, high] = getAdjacentLadderRows(index, catalog);
+  const anchors = [low, high].map((rung) => fromTable(LADDER_FILE, rung, column));
   return {index, share: figure(`Position between sizing table rows, by ${column}`, "", logPosition, value, ...anchors)};
 }
 
-function anchorsAt(index: number, {ladder}: Catalog): [Rung, Rung] {
-  const [low, high] = [ladder[index], ladder[index + 1]];
-  if (!low || !high) throw new Error(`${LADDER}: at least two rows are required`);
+function getAdjacentLadderRows(index: number, {ladder}: Catalog): [Rung, Rung] {
+  const low = ladder[index];
+  const high = ladder[index + 1];
+  if (!low || !high) throw new Error(`${LADDER_FILE}: at least two rows are required`);
   return [low, high];
 }

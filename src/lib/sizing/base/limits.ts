@@ -1,3 +1,5 @@
+// Defines how demand is compared with a limit, and summarizes each limit across the fleet's management clusters.
+
 import {group} from "d3-array";
 import type {LimitRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
@@ -22,159 +24,175 @@ import {formatShort} from "../../text/format.js";
 import {traitsOf} from "./basis-traits.js";
 import {limitRowOf, type SizingContext} from "./context.js";
 
-interface PartUses {
+interface ClusterLimitUsages {
   readonly id: string;
   readonly region: string;
   readonly uses: readonly LimitUse[];
 }
 
+/** The number of management clusters that a class of limits requires. */
 export interface NeededClusters {
   readonly managementClusters: Value;
+  /** The ID of the limit that requires the most management clusters, or "" if the class has no such limit. */
   readonly limit: string;
 }
 
-/** A sum of shares rounded up: ten parts at 95 % need ten, one part at 240 % needs three. */
+/**
+ * Rounds summed utilization up to a management cluster count: ten clusters at 95% need ten, one at 240% needs three.
+ */
 export const wholeParts = formula("max(1, ceil({total share of usable capacity}))");
 
-export function limitsOf(parts: readonly PartUses[], context: SizingContext): LimitValues[] {
-  const value = ({utilisation}: {utilisation: Value}) => representativeNumber(utilisation);
-  const uses = parts.flatMap(({id, region, uses}) => uses.map((use) => ({id, region, use})));
+/** Returns each limit once, for the management cluster closest to it, sorted by descending utilization. */
+export function limitsOf(clusters: readonly ClusterLimitUsages[], context: SizingContext): LimitValues[] {
+  const value = ({utilisation: utilization}: {utilisation: Value}) => representativeNumber(utilization);
+  const usages = clusters.flatMap(({id, region, uses: usages}) => usages.map((usage) => ({id, region, use: usage})));
+
   return Array.from(
-    group(uses, ({use}) => use.row.id),
-    ([id, all]) => limitAt(id, all, context)
+    group(usages, ({use: usage}) => usage.row.id),
+    ([id, items]) => summarizeLimit(id, items, context)
   ).sort((a, b) => value(b) - value(a) || limitClasses.indexOf(a.class) - limitClasses.indexOf(b.class));
 }
 
-type PartUse = Omit<PartUses, "uses"> & {readonly use: LimitUse};
+type LocatedLimitUsage = Omit<ClusterLimitUsages, "uses"> & {readonly use: LimitUse};
 
-function limitAt(id: string, all: readonly PartUse[], context: SizingContext): LimitValues {
-  const worst = fullestOf(all, ({use}) => use.filled);
-  const {row, words, of, usable, unit, source, said, withoutFlags} = worst.use;
+function summarizeLimit(id: string, items: readonly LocatedLimitUsage[], context: SizingContext): LimitValues {
+  const worst = fullestOf(items, ({use: usage}) => usage.filled);
+  const {row, words: wording, of: subject, usable, unit, source, said: attribution, withoutFlags} = worst.use;
+
   return {
     id,
     label: limitLabel(row, context.scenario),
     managementCluster: worst.id,
-    of,
-    noun: words.noun.replace("{of}", limitSubjectName(of)) + nodeSize(words, context.scenario),
+    of: subject,
+    noun: wording.noun.replace("{of}", limitSubjectName(subject)) + formatNodeSizeSuffix(wording, context.scenario),
     usable,
     unit,
-    ...utilisationOf(worst.use, context),
-    low: utilisationAt("low", worst.use),
-    high: utilisationAt("high", worst.use),
-    by: said.by,
+    ...describeUtilization(worst.use, context),
+    low: computeUtilization("low", worst.use),
+    high: computeUtilization("high", worst.use),
+    by: attribution.by,
     class: row.class,
-    ...(withoutFlags && {withoutFlags: utilisationOf(withoutFlags, context)}),
-    needs: row.mend !== "nothing" ? needsOf(row.label, all) : null,
+    ...(withoutFlags && {withoutFlags: describeUtilization(withoutFlags, context)}),
+    needs: row.mend !== "nothing" ? countRequiredClusters(row.label, items) : null,
     source
   };
 }
 
-const utilisationAt = (level: Level, {words, demand, capacity}: LimitUse) =>
-  figure(`Utilization: ${words.label}`, "ratio", share, demand[level], capacity);
+const computeUtilization = (level: Level, {words: wording, demand, capacity}: LimitUse) =>
+  figure(`Utilization: ${wording.label}`, "ratio", share, demand[level], capacity);
 
-function utilisationOf(use: LimitUse, context: SizingContext): Utilisation {
-  const {demand, capacity, said, words, of} = use;
-  const sentence = said.sentence.replace("{of}", limitSubjectName(of)) + nodeSize(words, context.scenario);
-  const utilisation = utilisationAt("likely", use);
-  const status = statusAt(representativeNumber(utilisation), tightFrom(context.scenario, context.catalog));
-  return {demand: demand.likely, capacity, utilisation, status, sentence};
+function describeUtilization(usage: LimitUse, context: SizingContext): LimitUtilization {
+  const {demand, capacity, said: attribution, words: wording, of: subject} = usage;
+  const sentence =
+    attribution.sentence.replace("{of}", limitSubjectName(subject)) + formatNodeSizeSuffix(wording, context.scenario);
+  const utilization = computeUtilization("likely", usage);
+  const status = statusAt(representativeNumber(utilization), tightFrom(context.scenario, context.catalog));
+  return {demand: demand.likely, capacity, utilisation: utilization, status, sentence};
 }
 
+/** Returns the label of a limit. For a node CPU or memory limit, it also states which node size applies. */
 export function limitLabel(row: LimitRow, scenario: Pick<Scenario, "basis" | "ownNodes">): string {
-  return row.label + nodeSize(row, scenario);
+  return row.label + formatNodeSizeSuffix(row, scenario);
 }
 
-const ofNodes: readonly string[] = ["api-memory", "api-cpu", "controller-memory", "controller-cpu"];
+const nodeLimitIds: readonly string[] = ["api-memory", "api-cpu", "controller-memory", "controller-cpu"];
 
-/** Which nodes a limit is a share of: by demand they grow with what they carry, up to the largest there are. */
-function nodeSize({id}: LimitRow, scenario: Pick<Scenario, "basis" | "ownNodes">): string {
-  if (!ofNodes.includes(id)) return "";
+/** Returns the label suffix that names the node size a limit is measured against, or "" for other limits. */
+function formatNodeSizeSuffix({id}: LimitRow, scenario: Pick<Scenario, "basis" | "ownNodes">): string {
+  if (!nodeLimitIds.includes(id)) return "";
   if (traitsOf(scenario).nodesGrow) return " at the largest node size";
   return scenario.ownNodes.controlPlanes ? " on your nodes" : " at the planned node size";
 }
 
-/** Management clusters that something asks for; one of them serves one region, so that each region is rounded up by itself. */
-function needsOf(label: string, all: readonly PartUse[]): Value {
-  const needs = Array.from(group(all, ({region}) => region).values(), (inRegion) => {
-    const parts = inRegion.map(({id, use}) => withLocation(id, use.filled));
-    const total = sumValues(`Share of usable capacity, summed over management clusters: ${label}`, "ratio", parts);
+/**
+ * Returns the management clusters that a limit requires. Each serves one region, so regions are rounded up separately.
+ */
+function countRequiredClusters(label: string, items: readonly LocatedLimitUsage[]): Value {
+  const needs = Array.from(group(items, ({region}) => region).values(), (inRegion) => {
+    const shares = inRegion.map(({id, use: usage}) => withLocation(id, usage.filled));
+    const total = sumValues(`Share of usable capacity, summed over management clusters: ${label}`, "ratio", shares);
     return figure(`Management clusters required: ${label}`, "clusters", wholeParts, total);
   });
   return sumValues(`Management clusters required in all regions: ${label}`, "clusters", needs);
 }
 
-/** An automatic number of management clusters follows these: limits that a flag raises are not among them. */
+/** Returns the management clusters that each class of limits requires, ignoring limits that a flag can raise. */
 export function neededOf(limits: readonly LimitValues[], {catalog}: SizingContext): Record<LimitClass, NeededClusters> {
-  const most = (name: LimitClass): NeededClusters => {
-    const asking = limits.flatMap(({id, needs, class: own}) =>
-      own === name && needs !== null && limitRowOf(id, catalog).mend === "clusters" ? [{id, needs}] : []
+  const findStrictest = (name: LimitClass): NeededClusters => {
+    const candidates = limits.flatMap(({id, needs, class: limitClass}) =>
+      limitClass === name && needs !== null && limitRowOf(id, catalog).mend === "clusters" ? [{id, needs}] : []
     );
-    if (!asking.length)
+    if (!candidates.length)
       return {managementClusters: fromScenario("layout", "No limit of this type", "clusters", 1), limit: ""};
-    const top = fullestOf(asking, ({needs}) => needs);
-    return {managementClusters: top.needs, limit: top.id};
+
+    const strictest = fullestOf(candidates, ({needs}) => needs);
+    return {managementClusters: strictest.needs, limit: strictest.id};
   };
-  return {hard: most("hard"), advice: most("advice"), policy: most("policy")};
+
+  return {hard: findStrictest("hard"), advice: findStrictest("advice"), policy: findStrictest("policy")};
 }
 
 const SMALLEST_CAPACITY = 1e-9;
 
-interface Utilisation {
+interface LimitUtilization {
   readonly demand: Value;
   readonly capacity: Value;
   readonly utilisation: Value;
   readonly status: Status;
-  /** How one says what is used, with places for numbers: "{demand} namespaces; Kubernetes is tested to {capacity}". */
+  /** The template that describes the usage, such as "{demand} namespaces; Kubernetes is tested to {capacity}". */
   readonly sentence: string;
 }
 
-interface Counted {
-  /** What is counted, where the limit is for one of several things: the type, or the manager. */
+interface LimitCapacity {
+  /** The resource type or controller manager that is measured, if the limit applies to each one separately. */
   readonly of: string;
   readonly capacity: Value;
-  /** What an automatic plan uses of the capacity before it has one management cluster more; the rest is kept free. */
+  /** The capacity minus headroom. Above this amount, an automatic plan adds a management cluster. */
   readonly usable: Value;
   readonly unit: string;
-  /** Who says what the capacity is. */
+  /** The ID of the source that gives the capacity. */
   readonly source: string;
 }
 
-/** A limit with what the fullest management cluster asks of it, by the flags that the configuration of the plan sets. */
-export interface LimitValues extends Counted, Utilisation {
+/** A limit and its usage in the management cluster closest to it, assuming the flags in the generated configuration. */
+export interface LimitValues extends LimitCapacity, LimitUtilization {
   readonly id: string;
   readonly label: string;
   readonly managementCluster: string;
-  /** What is counted, in words behind its number: "Machine objects". */
+  /** The noun phrase that follows the count, such as "Machine objects". */
   readonly noun: string;
-  /** Who says what the capacity is: "recommended by Kubernetes", "supported by Red Hat". */
+  /** The attribution of the limit, such as "recommended by Kubernetes" or "supported by Red Hat". */
   readonly by: string;
   readonly class: LimitClass;
-  /** The utilisation by the low and the high demand. */
+  /** The utilization at the low estimate of demand. */
   readonly low: Value;
+  /** The utilization at the high estimate of demand. */
   readonly high: Value;
-  /** The same without these flags, for a limit that they raise. */
-  readonly withoutFlags?: Utilisation;
-  /** Management clusters that this limit asks for; null where more of them do not mend it. */
+  /** The utilization without the generated configuration's flags. It is present only if those flags raise the limit. */
+  readonly withoutFlags?: LimitUtilization;
+  /** The number of management clusters that this limit requires, or null if adding more does not help. */
   readonly needs: Value | null;
 }
 
+/** A limit and its usage in a finished plan, with plain numbers. */
 export type Limit = Evaluated<LimitValues>;
 
-type Said = Pick<LimitRow, "by" | "sentence">;
+type LimitAttribution = Pick<LimitRow, "by" | "sentence">;
 
-export interface LimitUse extends Counted {
+/** One management cluster's demand on one limit. */
+export interface LimitUse extends LimitCapacity {
   readonly demand: Estimate<Value>;
   readonly row: LimitRow;
-  /** The row whose words count: of a limit by number or by bytes the one that is nearer. */
+  /** The row that supplies the wording. For a limit on both object count and bytes, it is the closer of the two. */
   readonly words: LimitRow;
-  /** Who says so, and how it is said. */
-  readonly said: Said;
+  /** The attribution of the capacity and the template that describes the usage. */
+  readonly said: LimitAttribution;
   readonly withoutFlags?: LimitUse;
-  /** Demand over what may be used: above 1 an automatic plan has more management clusters. */
+  /** The ratio of demand to usable capacity. Above 1, an automatic plan adds management clusters. */
   readonly filled: Value;
 }
 
-/** Demand over capacity; a capacity of nothing counts as next to nothing. */
+/** Divides usage by capacity. A capacity of zero is replaced with a tiny number, so the result is finite. */
 export const share: Formula = {
   names: ["usage", "capacity"],
   write: (demand, capacity) => `${demand} / ${capacity}`,
@@ -182,102 +200,129 @@ export const share: Formula = {
 };
 
 /**
- * What may be used of the capacity of a limit. The scenario's share is kept free of what more management clusters mend;
- * one's own cap is there to be used.
+ * Returns the capacity of a limit minus headroom. Headroom applies only to limits that more management clusters
+ * relieve, and not to a policy cap, which may be used in full.
  */
-function usableOf({label, mend, class: own}: LimitRow, capacity: Value, unit: string, context: SizingContext): Value {
+function computeUsableCapacity(
+  {label, mend: remedy, class: limitClass}: LimitRow,
+  capacity: Value,
+  unit: string,
+  context: SizingContext
+): Value {
   const {scenario, input} = context;
-  if (mend !== "clusters" || own === "policy" || !scenario.headroomPercent) return capacity;
+  if (remedy !== "clusters" || limitClass === "policy" || !scenario.headroomPercent) return capacity;
   return figure(`${label}: usable capacity`, unit)`
     {limit}${capacity} × (100 − {headroom percentage}${input("headroomPercent")}) / 100`;
 }
 
+/** Compares demand with the capacity of the limit `id`. By default, the usable capacity excludes the headroom. */
 export function limitUseOf(
   id: string,
   demand: Estimate<Value>,
   capacity: Value,
   unit: string,
   context: SizingContext,
-  {of = "", usable, source, said}: {of?: string; usable?: Value | undefined; source?: string; said?: Said} = {}
+  {
+    of: subject = "",
+    usable,
+    source,
+    said: attribution
+  }: {of?: string; usable?: Value | undefined; source?: string; said?: LimitAttribution} = {}
 ): LimitUse {
   const {catalog} = context;
   const row = limitRowOf(id, catalog);
-  const may = usable ?? usableOf(row, capacity, unit, context);
-  const label = `${may === capacity ? "Utilization" : "Share of usable capacity"}: ${row.label}`;
+  const usableCapacity = usable ?? computeUsableCapacity(row, capacity, unit, context);
+  const label = `${usableCapacity === capacity ? "Utilization" : "Share of usable capacity"}: ${row.label}`;
+
   return {
     row,
     words: row,
-    said: said ?? row,
-    of,
+    said: attribution ?? row,
+    of: subject,
     demand,
     capacity,
-    usable: may,
+    usable: usableCapacity,
     unit,
-    filled: figure(label, "ratio", share, demand.likely, may),
+    filled: figure(label, "ratio", share, demand.likely, usableCapacity),
     source: source ?? row.source
   };
 }
 
-export function fullestOf<T>(all: readonly T[], value: (one: T) => Value): T {
-  const [only] = all;
-  if (only !== undefined && all.length === 1) return only;
-  const index = branchOn((...values) => values.indexOf(Math.max(...values)), ...all.map(value));
-  return all[index] as T;
+/** Returns the item with the highest value, or the first one in a tie. The list must not be empty. */
+export function fullestOf<T>(items: readonly T[], value: (item: T) => Value): T {
+  const [only] = items;
+  if (only !== undefined && items.length === 1) return only;
+  const index = branchOn((...values) => values.indexOf(Math.max(...values)), ...items.map(value));
+  return items[index] as T;
 }
 
+/** Whether usage is comfortably below a limit ("ok"), close to it ("tight") or above it ("over"). */
 export type Status = "ok" | "tight" | "over";
 
 /**
- * The utilisation, as a ratio, from which a limit is tight: where it takes of what is to be kept free. With nothing kept
- * free it is that of rules.csv, so that there is time to act before the limit is reached.
+ * Returns the utilization ratio at which a limit becomes tight, which is where usage starts to consume the headroom.
+ * With zero headroom, the threshold comes from rules.csv, so that there is still time to act.
  */
 export function tightFrom({headroomPercent}: Pick<Scenario, "headroomPercent">, catalog: Catalog): number {
   return headroomPercent ? 1 - headroomPercent / 100 : ruleRow(catalog, "utilisation-tight").value;
 }
 
-/** Both are ratios. */
-export function statusAt(utilisation: number, tight: number): Status {
-  if (utilisation > 1) return "over";
-  return utilisation < tight ? "ok" : "tight";
+/** Classifies a utilization ratio as ok, tight or over. `tight` is the ratio at which the tight range starts. */
+export function statusAt(utilization: number, tight: number): Status {
+  if (utilization > 1) return "over";
+  return utilization < tight ? "ok" : "tight";
 }
 
-/** A hard limit that is over and that raising a flag does not mend. */
+/** Returns whether a hard limit is exceeded and no flag can raise it. */
 export function isFatal(limit: Pick<Limit, "id" | "class" | "status">, catalog: Catalog): boolean {
   return limit.class === "hard" && limit.status === "over" && limitRowOf(limit.id, catalog).mend !== "flags";
 }
 
-/** Limits of nodes that are there hold for these: by demand they would be those of the largest nodes there are. */
+/** Returns a scenario whose limits are measured against the actual node sizes instead of the largest available node. */
 export function withFixedNodes(scenario: Scenario): Scenario {
   return traitsOf(scenario).nodesGrow ? {...scenario, basis: "larger"} : scenario;
 }
 
-/** What is used of a limit, as one says it: "60 namespaces; Kubernetes is tested to 10,000". */
+/** Formats the usage of a limit, such as "60 namespaces; Kubernetes is tested to 10,000". */
 export function limitUsed({sentence, demand, capacity}: Pick<Limit, "sentence" | "demand" | "capacity">): string {
-  const areClose = Math.round(demand) === Math.round(capacity); // 10.4 minutes are more than 10
-  const said = (number: number) => formatShort(number < 10 || areClose ? number : Math.round(number));
-  return sentence.replace("{demand}", said(demand)).replace("{capacity}", said(capacity));
+  // Keep the decimals if rounding would hide the difference, as with 10.4 minutes against a limit of 10.
+  const areClose = Math.round(demand) === Math.round(capacity);
+  const formatAmount = (number: number) => formatShort(number < 10 || areClose ? number : Math.round(number));
+  return sentence.replace("{demand}", formatAmount(demand)).replace("{capacity}", formatAmount(capacity));
 }
 
-type Used = Pick<LimitValues, "sentence" | "demand" | "capacity">;
+type LimitUsageText = Pick<LimitValues, "sentence" | "demand" | "capacity">;
 
-export const plainUse = ({sentence, demand, capacity}: Used) => ({
+/** Returns the fields that `limitUsed()` formats, with demand and capacity as plain numbers. */
+export const plainUse = ({sentence, demand, capacity}: LimitUsageText): Evaluated<LimitUsageText> => ({
   sentence,
   demand: numberOf(demand),
   capacity: numberOf(capacity)
 });
 
-const FAR = 0.5;
+/** Below this utilization ratio, a plan is described as far from its limits. */
+const FAR_UTILIZATION = 0.5;
+
+/** The limit that a plan is closest to, with its status and a sentence that describes it. */
+export interface ClosestLimitAssessment {
+  readonly status: Status;
+  readonly nearest: Limit | undefined;
+  readonly message: string;
+}
 
 /**
- * How near a plan is to its limits with the flags of its own configuration: the one verdict for pages and sentences. What a
- * running etcd has over its quota comes first.
+ * Finds the limit that a plan is closest to, assuming the flags in the generated configuration. If the database
+ * exceeds the quota of the user's running etcd, that takes precedence.
+ *
+ * @param limits the plan's limits, sorted by descending utilization
  */
-export function limitVerdict(limits: readonly Limit[], catalog: Pick<Catalog, "sentences">) {
-  const real = limits.find(({id, withoutFlags}) => id === "etcd-db" && withoutFlags?.status === "over");
-  const nearest = real ? {...real, ...real.withoutFlags} : limits[0];
+export function limitVerdict(limits: readonly Limit[], catalog: Pick<Catalog, "sentences">): ClosestLimitAssessment {
+  const exceededEtcdQuota = limits.find(({id, withoutFlags}) => id === "etcd-db" && withoutFlags?.status === "over");
+  const nearest = exceededEtcdQuota ? {...exceededEtcdQuota, ...exceededEtcdQuota.withoutFlags} : limits[0];
   if (!nearest) return {status: "ok", nearest, message: formatMessage(catalog, "verdict/none")};
-  const near = nearest.utilisation < FAR ? "far" : "near";
-  const message = formatMessage(catalog, `verdict/${nearest.status === "over" ? "over" : near}`, {
+
+  const distance = nearest.utilisation < FAR_UTILIZATION ? "far" : "near";
+  const message = formatMessage(catalog, `verdict/${nearest.status === "over" ? "over" : distance}`, {
     use: limitUsed(nearest)
   });
   return {status: nearest.status, nearest, message};

@@ -1,9 +1,12 @@
-import type {Formula} from "../../engine/formula.js";
-import {type FormulaTag, figure, type Operand, type Value} from "../../engine/value.js";
+// Defines the pair of CPU and memory amounts, with helpers that apply one calculation to both.
 
-export interface Resources<Each = Value> {
-  readonly vcpu: Each;
-  readonly memoryGiB: Each;
+import type {Formula} from "../../engine/formula.js";
+import {type FormulaTag, figure, type Operand, type Result, type Value} from "../../engine/value.js";
+
+/** An amount of CPU (cores) and memory (GiB). */
+export interface Resources<T = Value> {
+  readonly vcpu: T;
+  readonly memoryGiB: T;
 }
 
 export type AmountKey = keyof Resources;
@@ -11,19 +14,23 @@ export type AmountKey = keyof Resources;
 export const amountUnits = {vcpu: "cores", memoryGiB: "GiB"} as const satisfies Record<AmountKey, string>;
 export const amountWords = {vcpu: "CPU", memoryGiB: "memory"} as const satisfies Record<AmountKey, string>;
 
-export function mapResources<Each>(of: (key: AmountKey) => Each): Resources<Each> {
-  return {vcpu: of("vcpu"), memoryGiB: of("memoryGiB")};
+export function mapResources<T>(compute: (key: AmountKey) => T): Resources<T> {
+  return {vcpu: compute("vcpu"), memoryGiB: compute("memoryGiB")};
 }
 
-/** A figure of CPU and one of memory, each by the formula that is written behind `of`. */
-export function eachAmount<Each>(what: string, make: (of: FormulaTag, key: AmountKey) => Each): Resources<Each> {
-  return mapResources((key) => make(figure(`${what}: ${amountWords[key]}`, amountUnits[key]), key));
+/** Builds a CPU figure and a memory figure. The callback receives a formula tag with the resource's label and unit. */
+export function eachAmount<T>(label: string, build: (tag: FormulaTag, key: AmountKey) => T): Resources<T> {
+  return mapResources((key) => build(figure(`${label}: ${amountWords[key]}`, amountUnits[key]), key));
 }
 
-/** The same by a rule, from amounts and from terms that hold for both. */
-export function amountBy<Each extends Operand>(what: string, rule: Formula, ...terms: (Resources<Each> | Each)[]) {
+/** Applies a formula once to CPU and once to memory. An operand that is not a `Resources` pair is used for both. */
+export function amountBy<T extends Operand>(
+  label: string,
+  rule: Formula,
+  ...terms: (Resources<T> | T)[]
+): Resources<Result<T[]>> {
   return mapResources((key) => {
-    const own = terms.map((term) => (typeof term === "object" && "vcpu" in term ? term[key] : term)) as Each[];
-    return figure(`${what}: ${amountWords[key]}`, amountUnits[key], rule, ...own);
+    const operands = terms.map((term) => (typeof term === "object" && "vcpu" in term ? term[key] : term)) as T[];
+    return figure(`${label}: ${amountWords[key]}`, amountUnits[key], rule, ...operands);
   });
 }

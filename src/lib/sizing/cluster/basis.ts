@@ -1,3 +1,5 @@
+// Defines one sizing strategy for each basis: calculated sizing, the guide, and the larger of the two.
+
 import type {BillLineSpec, BillLineValues} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
 import type {SizingContext} from "../base/context.js";
@@ -7,22 +9,22 @@ import type {TargetValues} from "../demand/targets.js";
 import {raiseGuideRowsToDemand, targetsByDemand} from "../nodes/node-groups.js";
 import {type Fleet, fleetControlLines, guideLayers, thanosLines} from "./shared-services.js";
 
-/** A management cluster in the guide's table and by its demand, which is worked out only for a basis that reads it. */
+/** The inputs for sizing one management cluster. Demand is lazy, so only a strategy that reads it computes it. */
 interface Load {
   readonly table: GuidePosition;
   readonly demand: () => DemandValues;
   readonly asked: () => readonly BillLineSpec[];
 }
 
-/** Where the lines of a bill come from. */
+/** The steps of sizing that differ between calculated sizing, the guide, and the larger of the two. */
 export interface Basis {
-  /** The layout and the number of management clusters to start from, where there are to be several at once. */
+  /** Returns the layout and management cluster count to start from, or `undefined` to start from the minimum. */
   readonly advice: (context: SizingContext) => Advice | undefined;
-  /** What adds management clusters where there is too much of it. */
+  /** The conditions that add management clusters: an exceeded limit, or a cluster above the maximum size. */
   readonly raisedBy: readonly ("limits" | "size")[];
   readonly rows: (load: Load, context: SizingContext) => readonly BillLineSpec[];
   readonly targets: (published: readonly TargetValues[], load: Load, context: SizingContext) => readonly TargetValues[];
-  /** What stands above the management clusters. */
+  /** Returns the BOM lines of the global tier. */
   readonly layers: (fleet: Fleet, context: SizingContext) => BillLineValues[];
 }
 
@@ -37,7 +39,7 @@ const guide: Basis = {
 const demand: Basis = {
   advice: () => undefined,
   raisedBy: ["limits", "size"],
-  rows: ({asked}) => asked(),
+  rows: ({asked: calculatedRows}) => calculatedRows(),
   targets: (published, load, context) => targetsByDemand(published, load.demand(), context),
   layers: (fleet, context) => [...fleetControlLines(fleet, context), ...thanosLines(fleet, context)]
 };

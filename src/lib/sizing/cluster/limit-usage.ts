@@ -1,3 +1,5 @@
+// Compares one management cluster's demand with every limit in limits.csv. Each limit has one check function.
+
 import type {LimitRow, ObjectKind} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {factsOf, managerNames, providers, type Role, type TierId} from "../../catalog/vocabulary.js";
@@ -25,7 +27,8 @@ import {
   limitRowOf,
   type SizingContext,
   sizeOfKind,
-  unitsOf
+  unitsOf,
+  type ValuePerLoadUnit
 } from "../base/context.js";
 import {fullestOf, type LimitUse, limitUseOf} from "../base/limits.js";
 import type {Resources} from "../base/resources.js";
@@ -35,10 +38,10 @@ import {largestNode} from "../nodes/node-groups.js";
 import {prometheusShardCount} from "../nodes/node-sizes.js";
 import type {Layout} from "../placement/placement.js";
 
-/** What limits read of a line of the bill: how many nodes there are, and how large each is. */
+/** The role, node count and node size of a BOM line, which is all that limit checks need. */
 export type SizedNodes = Pick<BillLineSpec, "role" | "hostsEtcd" | "nodes" | "vcpu" | "memoryGiB">;
 
-interface LimitSite {
+interface LimitCheckInput {
   readonly demand: DemandValues;
   readonly rows: readonly SizedNodes[];
   readonly layout: Layout;
@@ -47,67 +50,87 @@ interface LimitSite {
   readonly context: SizingContext;
 }
 
-/** What is asked of the limits that more management clusters mend: their number follows from these alone. */
-export function scaleOutLimitUsage(site: LimitSite): LimitUse[] {
-  return mendableChecks(site.context.catalog).flatMap(([, check]) => check(site) ?? []);
+/** Returns the usage of the limits that adding management clusters relieves. These limits decide the cluster count. */
+export function scaleOutLimitUsage(checkInput: LimitCheckInput): LimitUse[] {
+  return listScaleOutChecks(checkInput.context.catalog).flatMap(([, check]) => check(checkInput) ?? []);
 }
 
-export function limitUsage(site: LimitSite, mendable = scaleOutLimitUsage(site)): LimitUse[] {
-  return checksOf(site.context.catalog).flatMap(([id, check]) => {
-    const use = isMendable(id, site.context.catalog) ? mendable.find(({row}) => row.id === id) : check(site);
+/** Returns a management cluster's usage of every applicable limit, reusing the scale-out results if they are given. */
+export function limitUsage(checkInput: LimitCheckInput, scaleOutUsages = scaleOutLimitUsage(checkInput)): LimitUse[] {
+  return listChecks(checkInput.context.catalog).flatMap(([id, check]) => {
+    const use = isScaleOutLimit(id, checkInput.context.catalog)
+      ? scaleOutUsages.find(({row}) => row.id === id)
+      : check(checkInput);
     return use ?? [];
   });
 }
 
-const isMendable = (id: string, catalog: Catalog) => limitRowOf(id, catalog).mend === "clusters";
-const mendableChecks = memoize((catalog: Catalog) => checksOf(catalog).filter(([id]) => isMendable(id, catalog)));
+const isScaleOutLimit = (id: string, catalog: Catalog) => limitRowOf(id, catalog).mend === "clusters";
+const listScaleOutChecks = memoize((catalog: Catalog) =>
+  listChecks(catalog).filter(([id]) => isScaleOutLimit(id, catalog))
+);
 
-type Check = (site: LimitSite) => LimitUse | undefined;
+type Check = (checkInput: LimitCheckInput) => LimitUse | undefined;
 type Checks = readonly (readonly [id: string, check: Check])[];
 
-const checksOf = memoize((catalog: Catalog) => [...checks, ...catalog.limits.flatMap(given)]);
+const listChecks = memoize((catalog: Catalog) => [...checks, ...catalog.limits.flatMap(createUserLimitChecks)]);
 
 const checks: Checks = [
-  ["etcd-db", etcdDatabase],
-  ["objects-per-type", objectsPerType],
-  ["objects-per-namespace", objectsPerNamespace],
-  ["custom-resources", customResources],
-  ["namespaces", namespaces],
-  ["api-memory", apiMemory],
-  ["api-cpu", apiCpu],
-  ["client-qps", clientQps],
-  ["client-wave", clientWave],
-  ["controller-memory", controllerUse("controller-memory", "memoryGiB", "controllerMemoryGiB", workerMemoryOf)],
-  ["controller-cpu", controllerUse("controller-cpu", "vcpu", "controllerCores", workerCoresOf)],
-  ["etcd-writes", etcdWrites],
-  ["series", seriesOfPrometheus],
-  ...[...new Set(providers.flatMap((id) => factsOf(id).maker?.limit ?? []))].map((id) => [id, machinesOf(id)] as const),
-  ["nodes-per-workload-cluster", nodesPerWorkloadCluster],
-  ["clusters-per-management-cluster", clustersPerManagementCluster],
-  ["platform-clusters", supportedBy("platform-clusters", "clusters", "clustersTo")],
-  ["platform-machines", supportedBy("platform-machines", "machines", "machinesTo")]
+  ["etcd-db", checkEtcdDatabase],
+  ["objects-per-type", checkObjectsPerType],
+  ["objects-per-namespace", checkObjectsPerNamespace],
+  ["custom-resources", checkCustomResources],
+  ["namespaces", checkNamespaces],
+  ["api-memory", checkApiMemory],
+  ["api-cpu", checkApiCpu],
+  ["client-qps", checkClientQps],
+  ["client-wave", checkRestartTime],
+  [
+    "controller-memory",
+    createControllerCheck("controller-memory", "memoryGiB", "controllerMemoryGiB", sumControllerAndPrometheusMemory)
+  ],
+  [
+    "controller-cpu",
+    createControllerCheck("controller-cpu", "vcpu", "controllerCores", sumControllerAndPrometheusCores)
+  ],
+  ["etcd-writes", checkEtcdWrites],
+  ["series", checkPrometheusSeries],
+  ...[...new Set(providers.flatMap((id) => factsOf(id).maker?.limit ?? []))].map(
+    (id) => [id, createProviderMachineCheck(id)] as const
+  ),
+  ["nodes-per-workload-cluster", checkNodesPerWorkloadCluster],
+  ["clusters-per-management-cluster", checkClusterCap],
+  ["platform-clusters", createVendorSupportCheck("platform-clusters", "clusters", "clustersTo")],
+  ["platform-machines", createVendorSupportCheck("platform-machines", "machines", "machinesTo")]
 ];
 
-function etcdDatabase({demand, context}: LimitSite): LimitUse {
+function checkEtcdDatabase({demand, context}: LimitCheckInput): LimitUse {
   const {rule, limit, scenario} = context;
-  const useOf = (which: string, quota: Value) => {
+  const compareWithQuota = (which: string, quota: Value) => {
     const capacity = figure(`Alert threshold for ${which} etcd quota`, "MB", percentOfGib, rule("quota-alarm"), quota);
     return limitUseOf("etcd-db", demand.etcdDbMB, capacity, "MB", context);
   };
-  const planned = useOf("the largest", limit("etcd-db"));
-  const own = scenario.ownNodes.etcdQuotaGiB;
-  if (!own) return planned;
-  return {...planned, withoutFlags: useOf("your", fromScenario("ownNodes", "Your etcd quota", "GiB", own))};
+
+  const planned = compareWithQuota("the largest", limit("etcd-db"));
+  const existingQuota = scenario.ownNodes.etcdQuotaGiB;
+  if (!existingQuota) return planned;
+  return {
+    ...planned,
+    withoutFlags: compareWithQuota("your", fromScenario("ownNodes", "Your etcd quota", "GiB", existingQuota))
+  };
 }
 
-/** Too many series are split over several Prometheus. */
-function seriesOfPrometheus({demand, rows, context}: LimitSite): LimitUse {
-  const parts = prometheusShardCount(demand, metricsAt(rows) === "observability", context);
-  const each = figure("Series per Prometheus shard", "series")`{total series}${demand.series} / {shards}${parts}`;
-  return limitUseOf("series", each, context.limit("series"), "series", context);
+/** Checks the series per Prometheus shard, not the total, because a large Prometheus is sharded. */
+function checkPrometheusSeries({demand, rows, context}: LimitCheckInput): LimitUse {
+  const shardCount = prometheusShardCount(demand, metricsAt(rows) === "observability", context);
+  const seriesPerShard = figure(
+    "Series per Prometheus shard",
+    "series"
+  )`{total series}${demand.series} / {shards}${shardCount}`;
+  return limitUseOf("series", seriesPerShard, context.limit("series"), "series", context);
 }
 
-function namespaces({demand, layout, shards, context}: LimitSite): LimitUse {
+function checkNamespaces({demand, layout, shards, context}: LimitCheckInput): LimitUse {
   const count = layout === "sharded" ? shards : demand.clusters;
   return limitUseOf("namespaces", certain(count), context.limit("namespaces"), "namespaces", context);
 }
@@ -115,63 +138,71 @@ function namespaces({demand, layout, shards, context}: LimitSite): LimitUse {
 const memoryGib = formula("{memory} GB in GiB[ + {colocated memory}]");
 
 /**
- * What a node may grow to: by demand the largest that money buys, since the plan sizes its nodes by what they carry;
- * otherwise the node as it is.
+ * Returns the node size that a limit is measured against. Under calculated sizing, nodes grow with their load, so it
+ * is the largest available node. Otherwise, it is the planned node.
  */
-function sizeOf({vcpu, memoryGiB}: SizedNodes, context: SizingContext): Resources {
+function getNodeSizeForLimits({vcpu, memoryGiB}: SizedNodes, context: SizingContext): Resources {
   if (traitsOf(context.scenario).nodesGrow) return largestNode(context);
   return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan};
 }
 
-function apiMemory({demand, rows, context}: LimitSite): LimitUse | undefined {
+function checkApiMemory({demand, rows, context}: LimitCheckInput): LimitUse | undefined {
   const {limit} = context;
   const row = rows.find(({role}) => role === "control-plane");
   if (!row) return undefined;
   const capacity = figure("Usable memory", "GiB")`
-    {max. utilization}${limit("api-memory")}% × {node size}${sizeOf(row, context).memoryGiB}`;
+    {max. utilization}${limit("api-memory")}% × {node size}${getNodeSizeForLimits(row, context).memoryGiB}`;
   return limitUseOf("api-memory", apiMemoryOf(demand, row.hostsEtcd), capacity, "GiB", context);
 }
 
-/** Memory of an API server, in GiB, with that of the etcd beside it. */
+/** Returns the memory (GiB) of one API server, plus one etcd member if it runs on the same node. */
 export function apiMemoryOf(demand: DemandValues, hostsEtcd = true): Estimate<Value> {
   const memory = [demand.apiServerMemoryGB, ...(hostsEtcd ? [demand.etcdMemoryGiB] : [])];
   return figure("API server and etcd memory", "GiB", memoryGib, ...memory);
 }
 
-/** The usable part of several nodes with one lost. */
+/** Computes the usable capacity of a node group with one node down. */
 const usableOfNodes = formula("{max. utilization}% × max(1, {nodes} − 1) × {node size}");
 
-function apiCpu({demand, rows, context}: LimitSite): LimitUse | undefined {
+function checkApiCpu({demand, rows, context}: LimitCheckInput): LimitUse | undefined {
   const {limit} = context;
   const row = rows.find(({role}) => role === "control-plane");
   if (!row) return undefined;
-  const size = sizeOf(row, context).vcpu;
+  const size = getNodeSizeForLimits(row, context).vcpu;
   const capacity = figure("Usable CPU (N+1)", "cores", usableOfNodes, limit("api-cpu"), row.nodes.plan, size);
   return limitUseOf("api-cpu", demand.apiServerCores, capacity, "cores", context);
 }
 
-/** The manager that comes nearest to its client limit; a manager without one cannot be held back by it. */
-function clientQps({demand, context}: LimitSite): LimitUse | undefined {
+/** Checks the controller manager that is closest to its client QPS limit, skipping managers that have no limit. */
+function checkClientQps({demand, context}: LimitCheckInput): LimitUse | undefined {
   const {limit} = context;
   const usesWith = (qps: "tunedQps" | "defaultQps") =>
     demand.controllers.flatMap((controller) => {
-      const {id, callsPerSecond, [qps]: most} = controller;
-      if (most === null) return [];
-      const capacity = figure(`${managerNames[id]} client QPS limit`, "calls/s", percentOf, limit("client-qps"), most);
+      const {id, callsPerSecond, [qps]: qpsLimit} = controller;
+      if (qpsLimit === null) return [];
+      const capacity = figure(
+        `${managerNames[id]} client QPS limit`,
+        "calls/s",
+        percentOf,
+        limit("client-qps"),
+        qpsLimit
+      );
       return [limitUseOf("client-qps", callsPerSecond, capacity, "calls/s", context, {of: id})];
     });
   return withFlags(usesWith("tunedQps"), usesWith("defaultQps"));
 }
 
-/** The fullest with the flags that the configuration of the plan sets, and the fullest without them. */
-function withFlags(set: readonly LimitUse[], unset: readonly LimitUse[]): LimitUse | undefined {
-  if (!set.length) return undefined;
-  const fullest = (uses: readonly LimitUse[]) => fullestOf(uses, ({filled}) => filled);
-  return {...fullest(set), withoutFlags: fullest(unset)};
+/** Returns the highest usage with tuned flags, with the highest usage at the default flags attached. */
+function withFlags(tuned: readonly LimitUse[], untuned: readonly LimitUse[]): LimitUse | undefined {
+  if (!tuned.length) return undefined;
+  const fullest = (uses: readonly LimitUse[]) => fullestOf(uses, ({filled: usableShare}) => usableShare);
+  return {...fullest(tuned), withoutFlags: fullest(untuned)};
 }
 
-/** The manager that takes longest for its worst wave: after a restart it lists everything, and calls at its limit. */
-function clientWave({demand, context}: LimitSite): LimitUse | undefined {
+/**
+ * Checks the manager that is slowest to catch up after a restart, when it lists all objects at its client QPS limit.
+ */
+function checkRestartTime({demand, context}: LimitCheckInput): LimitUse | undefined {
   const {limit, input, rule} = context;
   const usesWith = (restart: "tunedRestartMinutes" | "restartMinutes", period: Value) => {
     const capacity = figure("Time until the next resync", "min", percentOf, limit("client-wave"), period);
@@ -183,84 +214,109 @@ function clientWave({demand, context}: LimitSite): LimitUse | undefined {
   return withFlags(usesWith("tunedRestartMinutes", longest), usesWith("restartMinutes", input("syncPeriodMin")));
 }
 
-export function controllersAt<R extends {readonly role: string}>(rows: readonly R[]) {
-  const own = rows.find(({role}) => role === "controllers");
+/** The node group that runs the Cluster API controllers. */
+export interface ControllerNodeGroup<R> {
+  readonly row: R;
+  /** Whether Prometheus runs on the same nodes. */
+  readonly shared: boolean;
+}
+
+/** Finds the node group that runs the controllers. Returns `undefined` if they run on the control plane. */
+export function controllersAt<R extends {readonly role: string}>(
+  rows: readonly R[]
+): ControllerNodeGroup<R> | undefined {
+  const dedicated = rows.find(({role}) => role === "controllers");
   const metrics = rows.find(({role}) => role === "observability");
   const workers = rows.find(({role}) => role === "platform");
-  if (own) return {row: own, shared: false};
+  if (dedicated) return {row: dedicated, shared: false};
   const other = workers ?? metrics;
   return other && {row: other, shared: !(workers && metrics)};
 }
 
+/** Returns the role of the nodes that run Prometheus. */
 export function metricsAt(rows: readonly {readonly role: Role}[]): Role {
-  const own = rows.find(({role}) => role === "observability");
-  return own?.role ?? controllersAt(rows)?.row.role ?? "control-plane";
+  const dedicated = rows.find(({role}) => role === "observability");
+  return dedicated?.role ?? controllersAt(rows)?.row.role ?? "control-plane";
 }
 
-function workerMemoryOf(demand: DemandValues): Estimate<Value> {
+function sumControllerAndPrometheusMemory(demand: DemandValues): Estimate<Value> {
   const {prometheusMemoryGB, controllerMemoryGiB} = demand;
   return figure("Controller and Prometheus memory", "GiB", memoryGib, prometheusMemoryGB, controllerMemoryGiB);
 }
 
-function workerCoresOf({prometheusCores, controllerCores}: DemandValues): Estimate<Value> {
+function sumControllerAndPrometheusCores({prometheusCores, controllerCores}: DemandValues): Estimate<Value> {
   return figure("Controller and Prometheus CPU", "cores")`${prometheusCores} + ${controllerCores}`;
 }
 
-/** What the controllers use, with Prometheus where it shares their nodes, against those nodes with one lost. */
-function controllerUse(
+/**
+ * Creates a check of controller usage against its nodes with one down. It includes Prometheus if that shares the nodes.
+ */
+function createControllerCheck(
   id: string,
   size: "memoryGiB" | "vcpu",
-  own: "controllerMemoryGiB" | "controllerCores",
+  demandKey: "controllerMemoryGiB" | "controllerCores",
   withPrometheus: (demand: DemandValues) => Estimate<Value>
 ): Check {
   return ({demand, rows, context}) => {
-    const at = controllersAt(rows);
-    if (!at) return undefined;
-    const [each, unit] = [sizeOf(at.row, context)[size], size === "vcpu" ? "cores" : "GiB"];
-    const terms = [context.limit(id), at.row.nodes.plan, each];
+    const group = controllersAt(rows);
+    if (!group) return undefined;
+
+    const nodeSize = getNodeSizeForLimits(group.row, context)[size];
+    const unit = size === "vcpu" ? "cores" : "GiB";
+    const terms = [context.limit(id), group.row.nodes.plan, nodeSize];
     const capacity = figure("Usable capacity (N+1)", unit, usableOfNodes, ...terms);
-    return limitUseOf(id, at.shared ? withPrometheus(demand) : demand[own], capacity, unit, context);
+    return limitUseOf(id, group.shared ? withPrometheus(demand) : demand[demandKey], capacity, unit, context);
   };
 }
 
-function etcdWrites({demand, context}: LimitSite): LimitUse {
+function checkEtcdWrites({demand, context}: LimitCheckInput): LimitUse {
   return limitUseOf("etcd-writes", demand.peakWritesPerSecond, context.limit("etcd-writes"), "writes/s", context);
 }
 
-/** The machines of the management cluster alone, which has a vCenter or Prism Central of its own. */
-function machinesOf(id: string): Check {
+/** Creates a check of a provider's machine limit. Each management cluster has its own vCenter or Prism Central. */
+function createProviderMachineCheck(id: string): Check {
   return ({demand, context}) =>
     factsOf(context.scenario.provider).maker?.limit === id
       ? limitUseOf(id, demand.prismVms, context.limit(id), "machines", context)
       : undefined;
 }
 
-function nodesPerWorkloadCluster({demand, context}: LimitSite): LimitUse {
+function checkNodesPerWorkloadCluster({demand, context}: LimitCheckInput): LimitUse {
   const {limit, scenario} = context;
   const largest = Math.max(0, ...scenario.classes.map((row) => row.controlPlaneMachines + row.workers));
   const nodes = scenario.classes.length
     ? fromScenario("classes", "Nodes per cluster in the largest profile", "nodes", largest)
-    : figure("Nodes per workload cluster", "nodes", inEach, demand.machines, demand.clusters);
+    : figure("Nodes per workload cluster", "nodes", averageFormula, demand.machines, demand.clusters);
   const id = "nodes-per-workload-cluster";
   return limitUseOf(id, certain(nodes), limit(id), "nodes", context);
 }
 
-/** One's own cap; that of the guide only where its tiers count. */
-function clustersPerManagementCluster({demand, fleetTier, context}: LimitSite): LimitUse | undefined {
+/** Checks the scenario's cap on clusters per management cluster, or the guide's cap if the platform is not modeled. */
+function checkClusterCap({demand, fleetTier, context}: LimitCheckInput): LimitUse | undefined {
   const {scenario, rule, limit, input} = context;
   const id = "clusters-per-management-cluster";
   if (scenario.policyCap === "auto" && traitsOf(scenario).hasPlatform) return undefined;
-  const own = scenario.policyCap === "auto" ? undefined : input("policyCap");
-  const cap = own ?? (fleetTier === "xl" ? rule("xl-policy-cap") : limit(id));
+  const userCap = scenario.policyCap === "auto" ? undefined : input("policyCap");
+  const cap = userCap ?? (fleetTier === "xl" ? rule("xl-policy-cap") : limit(id));
   return limitUseOf(id, certain(demand.clusters), cap, "clusters", context);
 }
 
-/** What the maker of the platform supports may be used whole. */
-function supportedBy(id: string, load: "clusters" | "machines", most: "clustersTo" | "machinesTo"): Check {
+/** Creates a check of the platform vendor's supported maximum. It may be used in full, so no headroom applies. */
+function createVendorSupportCheck(
+  id: string,
+  load: "clusters" | "machines",
+  maxColumn: "clustersTo" | "machinesTo"
+): Check {
   return ({demand, context}) => {
     const {row} = resolvePlatform(context);
-    if (!traitsOf(context.scenario).hasPlatform || row[most] === null) return undefined;
-    const capacity = figure(`Supported ${load}`, load, percentOf, context.limit(id), fromTable(PLATFORMS, row, most));
+    if (!traitsOf(context.scenario).hasPlatform || row[maxColumn] === null) return undefined;
+    const capacity = figure(
+      `Supported ${load}`,
+      load,
+      percentOf,
+      context.limit(id),
+      fromTable(PLATFORMS, row, maxColumn)
+    );
     return limitUseOf(id, certain(demand[load]), capacity, load, context, {
       of: row.label,
       usable: capacity,
@@ -269,8 +325,8 @@ function supportedBy(id: string, load: "clusters" | "machines", most: "clustersT
   };
 }
 
-/** A limit that applies only where the scenario gives a capacity. */
-function given({id, field: key}: LimitRow): Checks {
+/** Creates the check for a limit whose capacity is a scenario field. It applies only if that field is set. */
+function createUserLimitChecks({id, field: key}: LimitRow): Checks {
   const field: Field | undefined = fields[key as FieldKey];
   if (field?.type !== "number" || !field.caps) return [];
   const {caps, unit} = field;
@@ -283,133 +339,207 @@ function given({id, field: key}: LimitRow): Checks {
   return [[id, check]];
 }
 
-const FILE = "demand/object-kinds.csv";
-const RUNS = "demand/largest-runs.csv";
+const OBJECT_KINDS_FILE = "demand/object-kinds.csv";
+const LARGEST_RUNS_FILE = "demand/largest-runs.csv";
 
-/** Objects and MB that a type may have; one of which each machine has one may have as many as were run, with their bytes. */
-interface MostOfType {
+/** The maximum object count and total size (MB) of one custom resource type. */
+interface PerTypeLimits {
   readonly count: number;
+  /** The largest benchmarked count. For types with one object per machine, it replaces both other limits. */
   readonly ofMachines?: number;
   readonly megabytes: number;
 }
 
+/** A custom resource type with its rows in object-kinds.csv. */
+interface ResourceType {
+  readonly name: string;
+  readonly rows: readonly ObjectKind[];
+  /** Whether each machine has exactly one object of this type. */
+  readonly isOfMachines: boolean;
+}
+
+/** The custom resource type that is closest to a per-type limit. */
+export interface ResourceTypeUsage {
+  readonly type: string;
+  /** Whether the object count or the total size is closer to its limit. */
+  readonly by: "count" | "megabytes";
+  /** The total for the type, in objects or MB according to `by`. */
+  readonly all: Value;
+  /** Whether each machine has exactly one object of this type. */
+  readonly isOfMachines: boolean;
+}
+
 /**
- * The custom-resource type that comes nearest to a limit. It is chosen by plain numbers; only its own figure becomes a
- * value.
+ * Finds the custom resource type that is closest to its limit on object count or total size. The search uses plain
+ * numbers, and only the result is built as an explainable value.
  */
-export function fullestType(load: ClusterLoad, most: MostOfType, objectKinds: readonly ObjectKind[]) {
+export function fullestType(
+  load: ClusterLoad,
+  maximums: PerTypeLimits,
+  objectKinds: readonly ObjectKind[]
+): ResourceTypeUsage {
   const units = unitsOf(load);
-  const types = typesOf(objectKinds);
-  const place = branchOnFields(units, (counts) => fullestAt(types, counts, most));
-  const {name: type, rows, isOfMachines} = types[Math.floor(place / 2)] ?? {name: "", rows: [], isOfMachines: false};
-  const termsOf = (each: (row: ObjectKind) => Value) =>
+  const types = listResourceTypes(objectKinds);
+  const encodedType = branchOnFields(units, (counts) => encodeClosestType(types, counts, maximums));
+  const {
+    name: type,
+    rows,
+    isOfMachines
+  } = types[Math.floor(encodedType / 2)] ?? {name: "", rows: [], isOfMachines: false};
+
+  const buildOperands = (getPerUnit: (row: ObjectKind) => Value) =>
     rows.flatMap((row) => {
       const unit = units[row.per];
-      return unit === undefined ? [] : [each(row), unit];
+      return unit === undefined ? [] : [getPerUnit(row), unit];
     });
-  if (place % 2 === 0) {
-    const all = figure(`${type} objects`, "objects", sumOfProducts, ...termsOf((row) => fromTable(FILE, row, "count")));
-    return {type, by: "count", all, isOfMachines} as const;
+
+  if (encodedType % 2 === 0) {
+    const total = figure(
+      `${type} objects`,
+      "objects",
+      sumOfProducts,
+      ...buildOperands((row) => fromTable(OBJECT_KINDS_FILE, row, "count"))
+    );
+    return {type, by: "count", all: total, isOfMachines};
   }
-  const all = figure(`Size of all ${type} objects`, "MB", thousandthsOfProducts, ...termsOf(sizeOfKind));
-  return {type, by: "megabytes", all, isOfMachines} as const;
+  const total = figure(`Size of all ${type} objects`, "MB", thousandthsOfProducts, ...buildOperands(sizeOfKind));
+  return {type, by: "megabytes", all: total, isOfMachines};
 }
-/** Twice the index of the fullest type, and one more where its bytes fill it. */
-function fullestAt(types: readonly Type[], counts: Evaluated<ReturnType<typeof unitsOf>>, most: MostOfType): number {
-  let [place, top] = [0, -1];
+
+/**
+ * Returns the type closest to a limit, encoded as one number so that the evaluator can branch on it: twice the type's
+ * index, plus 1 if its size is closer to the limit than its count.
+ */
+function encodeClosestType(
+  types: readonly ResourceType[],
+  counts: Evaluated<Partial<ValuePerLoadUnit>>,
+  maximums: PerTypeLimits
+): number {
+  let encodedType = 0;
+  let maxRatio = -1;
+
   types.forEach(({rows, isOfMachines}, index) => {
-    let [count, bytes] = [0, 0];
+    let count = 0;
+    let bytes = 0;
     for (const row of rows) {
       count += row.count * (counts[row.per] ?? 0);
       bytes += bytesOfKind(row) * (counts[row.per] ?? 0);
     }
-    const run = isOfMachines && most.ofMachines;
-    const byCount = count / (run || most.count);
-    if (byCount > top) [place, top] = [2 * index, byCount];
-    if (!run && bytes / 1e6 / most.megabytes > top) [place, top] = [2 * index + 1, bytes / 1e6 / most.megabytes];
+
+    const benchmarkedCount = isOfMachines && maximums.ofMachines;
+    const countRatio = count / (benchmarkedCount || maximums.count);
+    if (countRatio > maxRatio) {
+      encodedType = 2 * index;
+      maxRatio = countRatio;
+    }
+
+    const sizeRatio = bytes / 1e6 / maximums.megabytes;
+    if (!benchmarkedCount && sizeRatio > maxRatio) {
+      encodedType = 2 * index + 1;
+      maxRatio = sizeRatio;
+    }
   });
-  return place;
+  return encodedType;
 }
 
-type Type = ReturnType<typeof typesOf>[number];
-
-const typesOf = memoize((objectKinds: readonly ObjectKind[]) => {
+const listResourceTypes = memoize((objectKinds: readonly ObjectKind[]): ResourceType[] => {
   const rows = objectKinds.filter(({customResource}) => customResource);
   const names = [...new Set(rows.map(({type}) => type))];
   return names.map((name) => {
-    const own = rows.filter(({type}) => type === name);
-    const isOfMachines = own.some(({per, count}) => per === "worker" && count === 1);
-    return {name, rows: own, isOfMachines};
+    const typeRows = rows.filter(({type}) => type === name);
+    const isOfMachines = typeRows.some(({per, count}) => per === "worker" && count === 1);
+    return {name, rows: typeRows, isOfMachines};
   });
 });
 
-/** A kind is a tenant, machine for the types of which each machine has one, or the name of a resource. */
-const largestRunOf = (kind: string, {catalog}: SizingContext) =>
+/**
+ * Finds the largest benchmark for `kind`, which is an operator ID, a resource name, or "machine" for per-machine types.
+ */
+const findLargestBenchmark = (kind: string, {catalog}: SizingContext) =>
   catalog.largestRuns.find(({id, resource}) => id === kind || resource === kind);
 
-/** Objects of a type against the most that were measured to work; undefined where nobody ran more than are advised. */
+/**
+ * Compares an object count with the largest count that a benchmark has run successfully. Returns `undefined` if no
+ * benchmark for this kind exceeds the recommended limit.
+ */
 export function objectsAgainstRun(
   kind: string,
   objects: Value,
-  of: string,
+  subject: string,
   context: SizingContext
 ): LimitUse | undefined {
-  const row = largestRunOf(kind, context);
+  const row = findLargestBenchmark(kind, context);
   if (!row) return undefined;
-  const capacity = fromTable(RUNS, row, "objects");
-  const details = {of, source: row.source, said: row, usable: row.whole ? capacity : undefined};
+  const capacity = fromTable(LARGEST_RUNS_FILE, row, "objects");
+  const details = {of: subject, source: row.source, said: row, usable: row.whole ? capacity : undefined};
   return limitUseOf("objects-per-type", certain(objects), capacity, "objects", context, details);
 }
 
 /**
- * The fullest type, by its number of objects or by their bytes. Objects of another tenant count as one type: nearly all
- * of them are, such as Applications of Argo CD. A cluster that ran so many of them held their bytes as well.
+ * Checks the resource type that is closest to its count or size limit. Another operator's objects count as one type,
+ * because nearly all of them are, such as Argo CD Applications. A benchmark of a count also covers those objects' size.
  */
-function objectsPerType(site: LimitSite): LimitUse | undefined {
-  const [byCount, byBytes] = ["objects-per-type", "bytes-per-type"] as const;
-  const {demand, context} = site;
-  const own = fullest(site, byCount, byBytes);
-  const others = tenantsOf(demand, context).flatMap(({id, label: of, objects, megabytes}) => {
-    const ofRun = objectsAgainstRun(id, objects, of, context);
-    if (ofRun) return [ofRun];
+function checkObjectsPerType(checkInput: LimitCheckInput): LimitUse | undefined {
+  const byCount = "objects-per-type";
+  const byBytes = "bytes-per-type";
+  const {demand, context} = checkInput;
+  const clusterApiUsage = checkClosestType(checkInput, byCount, byBytes);
+
+  const others = tenantsOf(demand, context).flatMap(({id, label: subject, objects, megabytes}) => {
+    const benchmarkUsage = objectsAgainstRun(id, objects, subject, context);
+    if (benchmarkUsage) return [benchmarkUsage];
     return [
-      limitUseOf(byCount, certain(objects), context.limit(byCount), "objects", context, {of}),
-      limitUseOf(byBytes, certain(megabytes), context.limit(byBytes), "MB", context, {of})
+      limitUseOf(byCount, certain(objects), context.limit(byCount), "objects", context, {of: subject}),
+      limitUseOf(byBytes, certain(megabytes), context.limit(byBytes), "MB", context, {of: subject})
     ];
   });
-  if (!own || !others.length) return own;
-  const found = fullestOf([own, ...others], ({filled}) => filled);
+
+  if (!clusterApiUsage || !others.length) return clusterApiUsage;
+  const found = fullestOf([clusterApiUsage, ...others], ({filled: usableShare}) => usableShare);
   return {...found, row: limitRowOf(byCount, context.catalog)};
 }
 
-/** All of them together: they share one etcd, whoever defines them. */
-function customResources({demand, context}: LimitSite): LimitUse {
+/** Checks the total of all custom resources, because they share one etcd regardless of which operator defines them. */
+function checkCustomResources({demand, context}: LimitCheckInput): LimitUse {
   return limitUseOf("custom-resources", demand.customResources, context.limit("custom-resources"), "objects", context);
 }
 
-/** Elsewhere each cluster counts as if it had a namespace of its own; the configuration has none over this limit. */
-function objectsPerNamespace(site: LimitSite): LimitUse | undefined {
-  return site.layout === "sharded"
-    ? fullest(site, "objects-per-namespace", "bytes-per-namespace", site.shards)
+/** Checks objects per namespace in the sharded layout. Other layouts are assumed to use one namespace per cluster. */
+function checkObjectsPerNamespace(checkInput: LimitCheckInput): LimitUse | undefined {
+  return checkInput.layout === "sharded"
+    ? checkClosestType(checkInput, "objects-per-namespace", "bytes-per-namespace", checkInput.shards)
     : undefined;
 }
 
-const inEach = formula("{total} / {count}");
+const averageFormula = formula("{total} / {count}");
 
-function fullest({demand, context}: LimitSite, id: string, byBytes: string, shards?: Value): LimitUse | undefined {
+function checkClosestType(
+  {demand, context}: LimitCheckInput,
+  id: string,
+  byBytes: string,
+  shards?: Value
+): LimitUse | undefined {
   const {scenario, catalog, limit} = context;
-  const run = shards === undefined ? largestRunOf("machine", context) : undefined;
-  const most = {
+  const run = shards === undefined ? findLargestBenchmark("machine", context) : undefined;
+  const maximums = {
     count: limitRowOf(id, catalog).value,
     megabytes: limitRowOf(byBytes, catalog).value,
     ...(run && {ofMachines: run.objects})
   };
-  const {type: of, by, all, isOfMachines} = fullestType(demand, most, kindsOf(catalog, scenario.provider));
+
+  const {
+    type: subject,
+    by,
+    all: total,
+    isOfMachines
+  } = fullestType(demand, maximums, kindsOf(catalog, scenario.provider));
   const unit = by === "count" ? "objects" : "MB";
-  const each = shards === undefined ? all : figure(`${of} objects per shard`, unit, inEach, all, shards);
-  const ofRun = run && isOfMachines && objectsAgainstRun("machine", each, of, context);
-  if (ofRun) return ofRun;
+  const amount =
+    shards === undefined ? total : figure(`${subject} objects per shard`, unit, averageFormula, total, shards);
+  const benchmarkUsage = run && isOfMachines && objectsAgainstRun("machine", amount, subject, context);
+  if (benchmarkUsage) return benchmarkUsage;
+
   const capacity = by === "count" ? id : byBytes;
-  const use = limitUseOf(capacity, certain(each), limit(capacity), unit, context, {of});
+  const use = limitUseOf(capacity, certain(amount), limit(capacity), unit, context, {of: subject});
   return {...use, row: limitRowOf(id, catalog)};
 }

@@ -1,3 +1,5 @@
+// Breaks down the CPU and memory of the management clusters by component, from the API server to platform add-ons.
+
 import {groups} from "d3-array";
 import type {ComponentRow} from "../../catalog/platform-schemas.js";
 import {
@@ -40,159 +42,194 @@ import {monitoringRequests} from "../nodes/node-sizes.js";
 import {controllersAt, metricsAt} from "./limit-usage.js";
 import type {SizedManagementCluster} from "./size-cluster.js";
 
-/** What asks for the nodes of the management clusters, all together: requests or use, in cores and GiB. */
+/** One component's CPU (cores) and memory (GiB) requests or usage, summed over all management clusters. */
 interface PlatformPart extends Readonly<Record<AmountKey, Range<Value>>> {
   readonly id: string;
   readonly name: string;
   readonly group: (typeof platformGroups)[number];
-  /** What a component is for; null for what is none. */
+  /** The purpose of a platform component, such as logs. It is null for entries that are not platform components. */
   readonly topic: (typeof componentTopics)[number] | null;
-  /** The row of the bill whose nodes carry it; null where each has its part. */
+  /** The role of the nodes that run the component, or null if it runs on every node. */
   readonly role: Role | null;
   readonly source: string;
 }
 
+/** The platform of a plan and the resources that each component uses on the management clusters. */
 export interface PlannedPlatform {
-  /** Never auto. */
+  /** The resolved platform ID, which is never "auto". */
   readonly id: PlatformId;
   readonly name: string;
-  /** What the maker asks for at least, for one management cluster. */
+  /** The vendor's minimum resources for one management cluster, or null if none is published. */
   readonly minimum: (Resources & {readonly source: string}) | null;
-  /** Their sum lies below the nodes; the rest is headroom. */
+  /** The components. The difference between their sum and the nodes' capacity is headroom. */
   readonly parts: readonly PlatformPart[];
-  /** How long Argo CD takes to sync all its applications, with its own client limit and with one of 200; null without it. */
+  /** The minutes Argo CD needs to sync all applications, at its default client QPS and at 200. Null without Argo CD. */
   readonly syncMinutes: {readonly byDefault: Estimate<Value>; readonly tuned: Estimate<Value>} | null;
 }
 
-interface Site {
+interface ClusterNodes {
   readonly part: {readonly id: string};
   readonly demand: DemandValues;
   readonly rows: readonly Pick<BillLineSpec, "role" | "hostsEtcd" | "nodes">[];
 }
 
 export function plannedPlatform(sized: readonly SizedManagementCluster[], context: SizingContext): PlannedPlatform {
-  const sites = sized.map(({part, demand, rows, context}) => ({part, demand: demand(), rows: rows(), context}));
+  const clusterNodes = sized.map(({part: component, demand, rows, context}) => ({
+    part: component,
+    demand: demand(),
+    rows: rows(),
+    context
+  }));
   const platform = resolvePlatform(context);
   const known = {id: platform.row.id, name: platform.row.label};
   return defineLazyProperties(known, {
-    minimum: () => minimumOf(platform, sites, context),
-    parts: () => inAll(sites.map((site) => ({id: site.part.id, parts: partsOn(site, platform, site.context)}))),
-    syncMinutes: () => syncOf(platform, sites, context)
+    minimum: () => getVendorMinimum(platform, clusterNodes, context),
+    parts: () =>
+      sumAcrossClusters(
+        clusterNodes.map((cluster) => ({
+          id: cluster.part.id,
+          parts: listComponents(cluster, platform, cluster.context)
+        }))
+      ),
+    syncMinutes: () => estimateArgoSyncMinutes(platform, clusterNodes, context)
   });
 }
 
-/** Of the management cluster with most applications. */
-function syncOf(
+/** Estimates Argo CD's sync time on the management cluster with the most applications. */
+function estimateArgoSyncMinutes(
   {components}: Platform,
-  sites: readonly Site[],
+  clusterNodes: readonly ClusterNodes[],
   context: SizingContext
 ): PlannedPlatform["syncMinutes"] {
-  const each = components.some(({row}) => row.id === "argo-cd") ? objectsPerCluster("argo-cd", context) : null;
-  if (!each) return null;
-  const clusters = mostOf("clusters", sites);
+  const applicationsPerCluster = components.some(({row}) => row.id === "argo-cd")
+    ? objectsPerCluster("argo-cd", context)
+    : null;
+  if (!applicationsPerCluster) return null;
+  const clusters = findMaxPerCluster("clusters", clusterNodes);
+
   const minutes = (id: string) =>
     estimateOf(figure("Sync time for all applications", "min")`
       {seconds per application}${estimateIn("rollout/constants.csv", context.catalog.rolloutConstants, id)}
-      × {applications per cluster}${each} × {clusters}${clusters} / 60`);
+      × {applications per cluster}${applicationsPerCluster} × {clusters}${clusters} / 60`);
   return {byDefault: minutes("argo-sync"), tuned: minutes("argo-sync-tuned")};
 }
 
-/** What the maker asks for at least: always, or for as many clusters and machines as the largest management cluster has. */
-function minimumOf({row}: Platform, sites: readonly Site[], context: SizingContext): PlannedPlatform["minimum"] {
+/** Returns the vendor's minimum resources. If they depend on fleet size, the largest management cluster decides. */
+function getVendorMinimum(
+  {row}: Platform,
+  clusterNodes: readonly ClusterNodes[],
+  context: SizingContext
+): PlannedPlatform["minimum"] {
   const {source} = row;
   if (row.vcpu !== null) return {...mapResources((key) => fromTable(PLATFORMS, row, key)), source};
+
   if (row.sizedBy !== "sizes") return null;
-  const size = vendorSizes(row.id, {clusters: mostOf("clusters", sites), machines: mostOf("machines", sites)}, context);
+  const size = vendorSizes(
+    row.id,
+    {clusters: findMaxPerCluster("clusters", clusterNodes), machines: findMaxPerCluster("machines", clusterNodes)},
+    context
+  );
   return {...amountBy<Value>(`${row.label} vendor minimum`, product, size.nodes, size), source};
 }
 
-const mostOf = (key: "clusters" | "machines", sites: readonly Site[]) =>
-  figure(`Max. ${key} per management cluster`, key, largest, ...sites.map(({demand}) => demand[key]));
+const findMaxPerCluster = (key: "clusters" | "machines", clusterNodes: readonly ClusterNodes[]) =>
+  figure(`Max. ${key} per management cluster`, key, largest, ...clusterNodes.map(({demand}) => demand[key]));
 
-/** Management clusters of different environments need not run the same. */
-function inAll(each: readonly {readonly id: string; readonly parts: readonly PlatformPart[]}[]) {
-  const [first, ...others] = each;
+/** Sums each component over the management clusters, which can run different components in different environments. */
+function sumAcrossClusters(byCluster: readonly {readonly id: string; readonly parts: readonly PlatformPart[]}[]) {
+  const [first, ...others] = byCluster;
   if (!first || !others.length) return first?.parts ?? [];
-  const all = each.flatMap(({id, parts}) => parts.map((part) => ({place: id, part})));
-  return groups(all, ({part}) => `${part.group}/${part.id}/${part.name}`).map(([, alike]) => {
-    const {part} = alike[0] as (typeof all)[number];
-    const total = (key: AmountKey) => {
-      const terms = alike.map(({place, part}) => withLocation(place, part[key]));
-      return sumValues(`${part.name}: total ${amountWords[key]}`, amountUnits[key], terms);
-    };
-    return {...part, ...mapResources(total)};
-  });
+
+  const combined = byCluster.flatMap(({id, parts}) => parts.map((component) => ({place: id, part: component})));
+  return groups(combined, ({part: component}) => `${component.group}/${component.id}/${component.name}`).map(
+    ([, matching]) => {
+      const {part: component} = matching[0] as (typeof combined)[number];
+      const total = (key: AmountKey) => {
+        const terms = matching.map(({place, part: component}) => withLocation(place, component[key]));
+        return sumValues(`${component.name}: total ${amountWords[key]}`, amountUnits[key], terms);
+      };
+      return {...component, ...mapResources(total)};
+    }
+  );
 }
 
-interface Scene extends Site {
+interface ClusterWithPlatform extends ClusterNodes {
   readonly platform: Platform;
   readonly context: SizingContext;
 }
 
-function partsOn(site: Site, platform: Platform, context: SizingContext): PlatformPart[] {
-  const scene = {...site, platform, context};
-  const own = [...serverParts(scene), ...clusterApiParts(scene)];
-  const {demand, rows} = site;
-  const role = workersIn(rows);
+function listComponents(cluster: ClusterNodes, platform: Platform, context: SizingContext): PlatformPart[] {
+  const details = {...cluster, platform, context};
+  const coreComponents = [...listControlPlaneComponents(details), ...listClusterApiComponents(details)];
+  const {demand, rows} = cluster;
+  const role = findControllerRole(rows);
+
   return [
-    ...own,
-    ...makersPart(own, scene),
-    ...platform.components.map((one) =>
-      part({...named(one.row), group: "platform", role}, requestRange(one, demand, context))
+    ...coreComponents,
+    ...computePlatformRemainder(coreComponents, details),
+    ...platform.components.map((entry) =>
+      createEntry({...identifyComponent(entry.row), group: "platform", role}, requestRange(entry, demand, context))
     ),
-    ...platform.onNodes.map((one) => part({...named(one.row), group: "node", role: null}, onNodes(one, scene)))
+    ...platform.onNodes.map((entry) =>
+      createEntry({...identifyComponent(entry.row), group: "node", role: null}, sumPerNodeRequests(entry, details))
+    )
   ];
 }
 
-/** The row whose nodes carry the controllers: the control plane's where there are no others. */
-const workersIn = (rows: Site["rows"]) => controllersAt(rows)?.row.role ?? "control-plane";
+/** Returns the role of the nodes that run the controllers, which is the control plane if there are no workers. */
+const findControllerRole = (rows: ClusterNodes["rows"]) => controllersAt(rows)?.row.role ?? "control-plane";
 
-function serverParts(scene: Scene): PlatformPart[] {
+function listControlPlaneComponents(details: ClusterWithPlatform): PlatformPart[] {
   const group = "control-plane";
-  const etcdRole = scene.rows.find(({hostsEtcd}) => hostsEtcd)?.role ?? null;
+  const etcdRole = details.rows.find(({hostsEtcd}) => hostsEtcd)?.role ?? null;
   const scheduler = {id: "scheduler", name: "Controller manager and scheduler", group, role: group} as const;
   return [
-    part({id: "api-server", name: "API server", group, role: group}, apiServers(scene)),
-    part({id: "etcd", name: "etcd", group, role: etcdRole}, etcdMembers(scene)),
-    part(scheduler, otherServers(scene))
+    createEntry({id: "api-server", name: "API server", group, role: group}, sumApiServerUsage(details)),
+    createEntry({id: "etcd", name: "etcd", group, role: etcdRole}, sumEtcdUsage(details)),
+    createEntry(scheduler, sumSchedulerAndManagerRequests(details))
   ];
 }
 
-/** Cluster API's managers and their metrics; a platform that was measured has its own in what it uses. */
-function clusterApiParts({demand, rows, platform, context}: Scene): PlatformPart[] {
-  const role = workersIn(rows);
+/**
+ * Lists Cluster API's managers and their monitoring. Monitoring is omitted if the platform's measured usage includes
+ * it.
+ */
+function listClusterApiComponents({demand, rows, platform, context}: ClusterWithPlatform): PlatformPart[] {
+  const role = findControllerRole(rows);
   const running = [
-    ...demand.controllers.map((one) => ({...one, name: managerNames[one.id]})),
-    ...demand.operators.map((one) => ({...one, name: operatorNames[one.id]}))
+    ...demand.controllers.map((entry) => ({...entry, name: managerNames[entry.id]})),
+    ...demand.operators.map((entry) => ({...entry, name: operatorNames[entry.id]}))
   ];
   const managers = running.map(({id, name, cores: vcpu, memoryGiB}) =>
-    part({id, name, group: "cluster-api", role}, {vcpu, memoryGiB})
+    createEntry({id, name, group: "cluster-api", role}, {vcpu, memoryGiB})
   );
+
   if (platform.row.sizedBy === "use") return managers;
   const monitoring = {group: "monitoring", role: metricsAt(rows)} as const;
   const metrics = {id: "prometheus", name: "Prometheus and kube-state-metrics", ...monitoring};
-  return [...managers, part(metrics, monitoringRequests(platform, demand, context))];
+  return [...managers, createEntry(metrics, monitoringRequests(platform, demand, context))];
 }
 
-const named = ({id, label: name, topic, source}: ComponentRow) => ({id, name, topic, source});
+const identifyComponent = ({id, label: name, topic, source}: ComponentRow) => ({id, name, topic, source});
 
-type What = Pick<PlatformPart, "id" | "name" | "group" | "role"> & Partial<Pick<PlatformPart, "topic" | "source">>;
+type ComponentIdentity = Pick<PlatformPart, "id" | "name" | "group" | "role"> &
+  Partial<Pick<PlatformPart, "topic" | "source">>;
 
-function part(
-  {id, name, group, topic = null, role, source = "headroom"}: What,
+function createEntry(
+  {id, name, group, topic = null, role, source = "headroom"}: ComponentIdentity,
   amount: Resources<Operand>
 ): PlatformPart {
   return {id, name, group, topic, role, ...mapResources((key) => rangeOf(amount[key])), source};
 }
 
-function nodesOf(rows: Site["rows"]): Range<Value> {
-  const each = rows.map(({nodes}) => nodes);
-  return sumValues("Nodes", "nodes", each);
+function sumNodes(rows: ClusterNodes["rows"]): Range<Value> {
+  const nodeCounts = rows.map(({nodes}) => nodes);
+  return sumValues("Nodes", "nodes", nodeCounts);
 }
 
-function apiServers({demand, rows, context}: Scene): Resources<Operand> {
+function sumApiServerUsage({demand, rows, context}: ClusterWithPlatform): Resources<Operand> {
   const {rule} = context;
-  const servers = nodesOf(rows.filter(isServer));
+  const servers = sumNodes(rows.filter(isControlPlane));
   const requests = figure("Total API server CPU requests", "cores", product, servers, rule("api-server-request"));
   return {
     vcpu: figure("Total API server CPU", "cores", largest, requests, demand.apiServerCores),
@@ -201,45 +238,57 @@ function apiServers({demand, rows, context}: Scene): Resources<Operand> {
   };
 }
 
-const isServer = ({role}: Site["rows"][number]) => role === "control-plane";
+const isControlPlane = ({role}: ClusterNodes["rows"][number]) => role === "control-plane";
 
-const onAll = (name: string, nodes: Operand, each: Resources<Operand>) => amountBy(name, product, nodes, each);
+const multiplyByNodes = (name: string, nodes: Operand, perNode: Resources<Operand>) =>
+  amountBy(name, product, nodes, perNode);
 
-function etcdMembers({demand, rows, context}: Scene): Resources<Operand> {
-  const each: Resources<Operand> = {vcpu: context.rule("etcd-request"), memoryGiB: demand.etcdMemoryGiB};
+function sumEtcdUsage({demand, rows, context}: ClusterWithPlatform): Resources<Operand> {
+  const perNode: Resources<Operand> = {vcpu: context.rule("etcd-request"), memoryGiB: demand.etcdMemoryGiB};
   const members = rows.filter(({hostsEtcd}) => hostsEtcd);
-  return onAll("All etcd members", nodesOf(members), each);
+  return multiplyByNodes("All etcd members", sumNodes(members), perNode);
 }
 
-/** Controller manager and scheduler, whose memory nobody asks for. */
-function otherServers({rows, context}: Scene): Resources<Operand> {
-  const each = {
+/** Returns the requests of kube-controller-manager and kube-scheduler, which request no memory. */
+function sumSchedulerAndManagerRequests({rows, context}: ClusterWithPlatform): Resources<Operand> {
+  const perNode = {
     vcpu: context.rule("control-plane-request"),
     memoryGiB: fromScenario("platform", "Memory request (none set)", "GiB", 0)
   };
-  return onAll("Controller managers and schedulers", nodesOf(rows.filter(isServer)), each);
+  return multiplyByNodes("Controller managers and schedulers", sumNodes(rows.filter(isControlPlane)), perNode);
 }
 
-function onNodes(one: Component, {demand, rows, context}: Scene): Resources<Operand> {
-  const own = rows.filter(({role}) => role !== "hosted-control-planes");
-  return onAll(`${one.row.label} on all nodes`, nodesOf(own), requestOf(one, demand, context));
+function sumPerNodeRequests(entry: Component, {demand, rows, context}: ClusterWithPlatform): Resources<Operand> {
+  const managementRows = rows.filter(({role}) => role !== "hosted-control-planes");
+  return multiplyByNodes(
+    `${entry.row.label} on all nodes`,
+    sumNodes(managementRows),
+    requestOf(entry, demand, context)
+  );
 }
 
-/** What the maker's figure, or the measured use, leaves beside the parts on the same nodes, which it contains. */
-function makersPart(others: readonly PlatformPart[], {demand, platform, context}: Scene): PlatformPart[] {
+/** Returns the platform's own usage: the vendor's or measured total, minus the components that the total includes. */
+function computePlatformRemainder(
+  others: readonly PlatformPart[],
+  {demand, platform, context}: ClusterWithPlatform
+): PlatformPart[] {
   const {row} = platform;
   if (row.sizedBy !== "sizes" && row.sizedBy !== "use") return [];
+
   const isMeasured = row.sizedBy === "use";
   const role = isMeasured || isSizedByMaker(platform, "control-plane", context) ? "control-plane" : "platform";
   const isInside = ({group}: PlatformPart) => (group === "control-plane") === (role === "control-plane");
-  const all = isMeasured ? measuredUse(row.id, demand, context) : makersUse(row.id, demand, context);
+  const combined = isMeasured ? measuredUse(row.id, demand, context) : makersUse(row.id, demand, context);
   const inside = others.filter(isInside);
-  const left = mapResources((key) => {
-    const [label, unit] = [`${row.label}: ${amountWords[key]}`, amountUnits[key]];
-    const values = inside.map((one) => one[key].plan);
+
+  const remainder = mapResources((key) => {
+    const label = `${row.label}: ${amountWords[key]}`;
+    const unit = amountUnits[key];
+    const values = inside.map((entry) => entry[key].plan);
     const known = sumValues(`${label} already listed for other components`, unit, values);
-    return figure(label, unit, clampedDifference, all[key], known);
+    return figure(label, unit, clampedDifference, combined[key], known);
   });
+
   const {id, label: name, source} = row;
-  return [part({id, name, group: "platform", topic: null, role, source}, left)];
+  return [createEntry({id, name, group: "platform", topic: null, role, source}, remainder)];
 }

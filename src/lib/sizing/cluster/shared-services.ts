@@ -1,3 +1,6 @@
+// Builds the BOM lines of the global tier, which serves all management clusters: the fleet controller, Thanos and
+// object storage.
+
 import type {Role} from "../../catalog/vocabulary.js";
 import {apportion} from "../../engine/apportion.js";
 import {smallest} from "../../engine/common-formulas.js";
@@ -24,38 +27,43 @@ import {machinesFilled, machinesFor, roundedUp, smallestNodes} from "../nodes/no
 import type {Placement} from "../placement/placement.js";
 import {noWrites, samplesPerSecond, writesFor} from "./disk-writes.js";
 
+/** The placement and total demand of the management clusters, from which the global tier is sized. */
 export interface Fleet {
   readonly management: Placement;
   readonly parts: readonly FleetShare[];
   readonly demand: () => FleetDemand;
 }
 
+/** Returns whether a BOM has a federation controller ("hierarchical"), a fleet controller ("fleet") or neither. */
 export function layerOf({bill}: {readonly bill: readonly {readonly role: Role}[]}): "none" | "fleet" | "hierarchical" {
   const has = (wanted: Role) => bill.some(({role}) => role === wanted);
   return has("federation-controller") ? "hierarchical" : has("fleet-control-plane") ? "fleet" : "none";
 }
 
-const isAlone = ({clusters}: Placement) => branchOn((count) => count < 2, clusters);
+const hasOneManagementCluster = ({clusters}: Placement) => branchOn((count) => count < 2, clusters);
 
 /**
- * A fleet controller wherever there are several management clusters, and beyond the large tier federated observability.
+ * Returns the guide's global tier: a fleet controller if there are several management clusters, plus federated
+ * observability above the Large scale tier.
  * Source: S001, Fleet Controller, Federated Observability and Extreme tables.
  */
-export function guideLayers({management, parts}: Fleet, context: SizingContext): BillLineValues[] {
-  if (isAlone(management)) return [];
+export function guideLayers({management, parts: fleetShares}: Fleet, context: SizingContext): BillLineValues[] {
+  if (hasOneManagementCluster(management)) return [];
   const {catalog, input} = context;
   const isFederated = isBeyondLarge(tierOf(context).id);
   const position = positionIn(tierNamed("xl", catalog), input("clusters"), input("machines"));
-  const line = lineMaker(position, context);
+  const line = createGuideLineBuilder(position, context);
+
   if (isFederated && management.layout === "hierarchical") {
-    const hubs = hubsOf(management, context);
+    const hubs = countHubs(management, context);
     return [
       line("extreme/federation-controller", {id: "federation-controller", region: GLOBAL}),
       line("extreme/central-observability", {id: "central-observability", region: GLOBAL}),
-      ...hubPlaces(management, hubs).map((place) => line("extreme/regional-observability", place, hubs)),
-      objectStorage(position, context, input("clusters"))
+      ...distributeHubs(management, hubs).map((place) => line("extreme/regional-observability", place, hubs)),
+      buildGuideObjectStorageLine(position, context, input("clusters"))
     ];
   }
+
   const controller = [
     line("fleet/control-plane", {id: "fleet-control-plane", region: GLOBAL}),
     line("fleet/workers", {id: "fleet-workers", region: GLOBAL})
@@ -63,34 +71,35 @@ export function guideLayers({management, parts}: Fleet, context: SizingContext):
   if (!isFederated) return controller;
   return [
     ...controller,
-    ...parts.flatMap(({id, region}) => [
+    ...fleetShares.flatMap(({id, region}) => [
       line("federated/prometheus", {id: `${id}-prometheus`, region, managementCluster: id}, management.clusters),
       line("federated/thanos-sidecar", {id: `${id}-thanos-sidecar`, region, managementCluster: id}, management.clusters)
     ]),
     line("federated/thanos-query", {id: "thanos-query", region: GLOBAL}),
     line("federated/thanos-store", {id: "thanos-store", region: GLOBAL}),
-    objectStorage(position, context)
+    buildGuideObjectStorageLine(position, context)
   ];
 }
 
-interface Place {
+interface LineLocation {
   readonly id: string;
   readonly region: string;
   readonly managementCluster?: string | null;
 }
 
-function lineMaker(position: Value, context: SizingContext) {
-  return (rowId: string, place: Place, each?: Value): BillLineValues => {
+function createGuideLineBuilder(position: Value, context: SizingContext) {
+  return (rowId: string, place: LineLocation, instanceCount?: Value): BillLineValues => {
     const row = rowById(context.catalog.bill, rowId, BILL);
     const sizes = eachColumn(sizer(row, position));
-    const one = () => instancesOf(row.component, fromTable(BILL, row, "instancesLow"), each);
-    const instances = row.instancesLow === null ? undefined : one();
-    return lineAt(place, instances, (count = sizes.nodes) => sizedRow(row, sizes, count));
+    const countInstances = () =>
+      describeInstanceCount(row.component, fromTable(BILL, row, "instancesLow"), instanceCount);
+    const instances = row.instancesLow === null ? undefined : countInstances();
+    return buildLineAt(place, instances, (count = sizes.nodes) => sizedRow(row, sizes, count));
   };
 }
 
-function lineAt(
-  place: Place,
+function buildLineAt(
+  place: LineLocation,
   instances: Operand | undefined,
   row: (count?: Range<Value>) => BillLineSpec
 ): BillLineValues {
@@ -100,49 +109,58 @@ function lineAt(
   return {id, region, managementCluster, ...counted, ...noWrites};
 }
 
-const oneForEach = formula("1, listed on one BOM line per instance", "count");
+const onePerLineFormula = formula("1, listed on one BOM line per instance", "count");
 
-function instancesOf(component: string, one: Value, each?: Value): Value {
-  return each === undefined ? one : figure(`${component}: instances`, "instances", oneForEach, each);
+function describeInstanceCount(component: string, singleInstance: Value, instanceCount?: Value): Value {
+  return instanceCount === undefined
+    ? singleInstance
+    : figure(`${component}: instances`, "instances", onePerLineFormula, instanceCount);
 }
 
-function hubPlaces({regions}: Placement, hubs: Value): Place[] {
+function distributeHubs({regions}: Placement, hubs: Value): LineLocation[] {
   const shares = regions.map(({managementClusters}) => numberOf(managementClusters) || Number.MIN_VALUE);
-  const seats = apportion(numberOf(hubs), shares);
+  const hubsByRegion = apportion(numberOf(hubs), shares);
   let hub = 0;
   return regions.flatMap(({name}, index) =>
-    Array.from({length: seats[index] ?? 0}, () => ({id: `hub${++hub}-observability`, region: name}))
+    Array.from({length: hubsByRegion[index] ?? 0}, () => ({id: `hub${++hub}-observability`, region: name}))
   );
 }
 
-/** Hubs: at least three, one for each region, never more than management clusters. Source: S001, Extreme table. */
-function hubsOf({regions, clusters}: Placement, context: SizingContext): Value {
+/**
+ * Counts observability hubs: one per region and at least three, capped at the management clusters. Source: S001,
+ * Extreme.
+ */
+function countHubs({regions, clusters}: Placement, context: SizingContext): Value {
   const {rule} = context;
   const count = fromScenario("regions", "Number of regions", "regions", regions.length);
   const wanted = figure("Recommended hubs", "hubs")`max(${rule("hubs-at-least")}, ${count})`;
   return figure("Hubs", "hubs")`min(${wanted}, ${clusters})`;
 }
 
-const scaled = formula("round({size} × max(1, {clusters} / {rated clusters}))");
+const scaledStorageFormula = formula("round({size} × max(1, {clusters} / {rated clusters}))");
 
 const interpolatedScaled = formula(
   "round(({low} + {position} × ({high} − {low})) × max(1, {clusters} / {rated clusters}))"
 );
 
-/** Object storage by position; the hierarchical layer lets it grow with the clusters beyond those the row covers. */
-function objectStorage(position: Value, context: SizingContext, clusters?: Value): BillLineValues {
+/** Returns the guide's object storage line. If `clusters` is given, storage grows once they exceed the row's rating. */
+function buildGuideObjectStorageLine(position: Value, context: SizingContext, clusters?: Value): BillLineValues {
   const {catalog, rule} = context;
   const row = rowById(catalog.bill, "federated/object-storage", BILL);
   const low = fromTable(BILL, row, "objectTBLow");
   const high = fromTable(BILL, row, "objectTBHigh");
-  const size = (by: Formula, ...terms: Value[]) => figure(row.component, "TB", by, ...terms);
-  const line = lineMaker(position, context)(row.id, {id: "object-storage", region: GLOBAL});
+  const size = (sizeFormula: Formula, ...terms: Value[]) => figure(row.component, "TB", sizeFormula, ...terms);
+  const line = createGuideLineBuilder(position, context)(row.id, {id: "object-storage", region: GLOBAL});
   if (clusters === undefined) return {...line, objectTB: {low, plan: size(interpolated, position, low, high), high}};
   const covered = rule("object-storage-clusters");
   const plan = size(interpolatedScaled, low, position, high, clusters, covered);
   return {
     ...line,
-    objectTB: {low: size(scaled, low, clusters, covered), plan, high: size(scaled, high, clusters, covered)}
+    objectTB: {
+      low: size(scaledStorageFormula, low, clusters, covered),
+      plan,
+      high: size(scaledStorageFormula, high, clusters, covered)
+    }
   };
 }
 
@@ -156,11 +174,11 @@ const thanosVcpu = formula(
   "hubs"
 );
 
-/** What stands above the management clusters has an API server of its own, and so an etcd. */
+/** The global tier roles that run their own API server, and therefore their own etcd. */
 const controlPlanes: readonly Role[] = ["fleet-control-plane", "federation-controller"];
 
-/** The size of each node, and how many there are; without nodes it is a workload on others, counted by itself. */
-interface Unit {
+/** The count and size of a global tier component. Without `nodes`, it runs as pods and is counted in instances. */
+interface ComponentSize {
   readonly nodes?: Value;
   readonly instances?: Operand;
   readonly vcpu: Operand;
@@ -169,53 +187,65 @@ interface Unit {
 }
 
 /**
- * By demand there are nodes for the fleet's own controllers. Under a global layer each hub has a Thanos of its own,
- * where metrics are collected; the Prometheus of a management cluster stands on its platform workers.
+ * Returns the fleet controller's BOM lines under calculated sizing. A hierarchical layout with centralized metrics
+ * also gets one Thanos per hub. Each management cluster's Prometheus runs on its platform workers and is not included.
  */
 export function fleetControlLines({management, demand}: Fleet, context: SizingContext): BillLineValues[] {
   const {rule, scenario} = context;
   const isGlobal = management.layout === "hierarchical";
-  if (!(isGlobal || scenario.fleetController) || isAlone(management)) return [];
+  if (!(isGlobal || scenario.fleetController) || hasOneManagementCluster(management)) return [];
+
   const workers = smallestNodes(context);
   const control = {...workers, nodes: rule("control-plane-nodes")};
   return [
     isGlobal
-      ? globalLine("federation-controller", "Federation controller", control)
-      : globalLine("fleet-control-plane", "Fleet controller control plane", control),
-    globalLine("fleet-workers", "Fleet controller workers", workers),
-    ...(isGlobal && scenario.centraliseMetrics ? hubLines(management, demand(), context) : [])
+      ? buildGlobalLine("federation-controller", "Federation controller", control)
+      : buildGlobalLine("fleet-control-plane", "Fleet controller control plane", control),
+    buildGlobalLine("fleet-workers", "Fleet controller workers", workers),
+    ...(isGlobal && scenario.centraliseMetrics ? buildHubLines(management, demand(), context) : [])
   ];
 }
 
-/** Thanos and its object storage, for the metrics of all clusters in one place: by series, samples and retention. */
+/** Returns the BOM lines for Thanos and its object storage, or no lines if metrics are not centralized. */
 export function thanosLines({demand}: Fleet, context: SizingContext): BillLineValues[] {
   if (!context.scenario.centraliseMetrics) return [];
-  const [{rule}, fleet] = [context, demand()];
-  const one = fromScenario("centraliseMetrics", "One shared instance", "instances", 1);
-  const pairs = thanosInstances(fleet, context);
-  const instanceRange = rangeOf(pairs.instances);
+
+  const {rule} = context;
+  const fleet = demand();
+  const singleInstance = fromScenario("centraliseMetrics", "One shared instance", "instances", 1);
+  const replicated = sizeThanosInstances(fleet, context);
+  const instanceRange = rangeOf(replicated.instances);
+
   const samples = figure("Sample rate of all Prometheus replicas", "samples/s")`
     {replicas}${rule("prometheus-replicas")}
     × {samples/s per replica}${samplesPerSecond(fleet.series.likely, context)}`;
-  const read = figure("Sample rate per Thanos Store instance", "samples/s")`
-    {replicas}${rule("thanos-instances")} × {total samples/s}${samples} / {instances}${pairs.instances.likely}`;
+  const samplesPerStore = figure("Sample rate per Thanos Store instance", "samples/s")`
+    {replicas}${rule("thanos-instances")} × {total samples/s}${samples} / {instances}${replicated.instances.likely}`;
+
   const disk = figure("Thanos Compactor disk, rounded up", "GB", roundedUp, fleet.compactorDiskGB);
   const compactor = figure("Thanos Compactor disk, at least the minimum size", "GB")`
     max(${rule("compactor-disk-floor")}, ${disk})`;
-  const nothing = {vcpu: none("vCPU"), memoryGiB: none("GiB"), storageGB: none("GB"), instances: one};
+  const noCompute = {vcpu: none("vCPU"), memoryGiB: none("GiB"), storageGB: none("GB"), instances: singleInstance};
+
   return [
-    {...globalLine("thanos-query", "Thanos Query", {...pairs, memoryGiB: pairs.queryGiB}), instanceRange},
     {
-      ...globalLine("thanos-store", "Thanos Store", {...pairs, storageGB: rule("node-storage-floor")}),
-      instanceRange,
-      ...writesFor("thanos-store", read, context)
+      ...buildGlobalLine("thanos-query", "Thanos Query", {...replicated, memoryGiB: replicated.queryGiB}),
+      instanceRange
     },
     {
-      ...globalLine("thanos-compactor", "Thanos Compactor", {...compactorSize(fleet, context), storageGB: compactor}),
+      ...buildGlobalLine("thanos-store", "Thanos Store", {...replicated, storageGB: rule("node-storage-floor")}),
+      instanceRange,
+      ...writesFor("thanos-store", samplesPerStore, context)
+    },
+    {
+      ...buildGlobalLine("thanos-compactor", "Thanos Compactor", {
+        ...sizeCompactor(fleet, context),
+        storageGB: compactor
+      }),
       ...writesFor("thanos-compactor", samples, context)
     },
     {
-      ...globalLine("object-storage", "Object storage", nothing),
+      ...buildGlobalLine("object-storage", "Object storage", noCompute),
       storageClass: "object",
       objectTB: rangeOf(fleet.objectStorageTB),
       ...writesFor("object-storage", samples, context)
@@ -223,66 +253,81 @@ export function thanosLines({demand}: Fleet, context: SizingContext): BillLineVa
   ];
 }
 
-/** Queries or stores of Thanos, each with its share of the series, which two of them have, and what it takes itself. */
-function thanosInstances({series}: FleetDemand, context: SizingContext) {
+/** Sizes Thanos Query and Store instances. Each holds a share of the series, and every series is on two instances. */
+function sizeThanosInstances({series}: FleetDemand, context: SizingContext) {
   const {rule} = context;
-  const copies = rule("thanos-instances");
-  const most = figure("Max. series per Thanos instance on a small node", "series")`
+  const replicas = rule("thanos-instances");
+  const maxSeries = figure("Max. series per Thanos instance on a small node", "series")`
     min({series per vCPU}${rule("thanos-series-per-vcpu")} × {node vCPU}${rule("node-vcpu-floor")},
     ({node memory}${rule("node-memory-floor")} − {base memory}${rule("thanos-memory")})
     / {memory per million series}${rule("thanos-memory-per-million-series")} × 1,000,000)`;
-  const instances = figure("Instances", "instances", machinesFor, copies, series, most);
-  const filled = figure("Instances before rounding", "instances", machinesFilled, copies, series, most);
-  const held = figure(
+
+  const instances = figure("Instances", "instances", machinesFor, replicas, series, maxSeries);
+  const fractionalInstances = figure(
+    "Instances before rounding",
+    "instances",
+    machinesFilled,
+    replicas,
+    series,
+    maxSeries
+  );
+  const seriesPerInstance = figure(
     "Series per instance",
     "series"
-  )`{replicas}${copies} × {series}${series} / {instances before rounding}${filled}`;
-  const query = [rule("thanos-memory"), rule("thanos-query-memory-per-million-series"), held];
+  )`{replicas}${replicas} × {series}${series} / {instances before rounding}${fractionalInstances}`;
+
+  const query = [rule("thanos-memory"), rule("thanos-query-memory-per-million-series"), seriesPerInstance];
   const queryGiB = figure("Memory per Thanos Query instance", "GiB", thanosMemory, ...query);
-  return {instances, ...thanosSize(held, context), queryGiB, storageGB: none("GB")};
+  return {instances, ...sizeThanosInstance(seriesPerInstance, context), queryGiB, storageGB: none("GB")};
 }
 
-/** Two compactors on the same blocks would destroy them: there is one, as large as it has to be. */
-function compactorSize({series}: FleetDemand, context: SizingContext) {
-  const size = thanosSize(series, context);
-  const most = {vcpu: context.rule("node-vcpu-cap"), memoryGiB: context.rule("node-memory-cap")};
-  return amountBy<Operand>("Thanos Compactor", smallest, size, most);
+/** Sizes the Thanos Compactor. There is only one, because two compactors would corrupt the same blocks. */
+function sizeCompactor({series}: FleetDemand, context: SizingContext) {
+  const size = sizeThanosInstance(series, context);
+  const maxSize = {vcpu: context.rule("node-vcpu-cap"), memoryGiB: context.rule("node-memory-cap")};
+  return amountBy<Operand>("Thanos Compactor", smallest, size, maxSize);
 }
 
-function thanosSize(series: Operand, {rule}: SizingContext, hubs: readonly Value[] = []): Resources<Operand> {
-  const [cores, each] = [rule("thanos-vcpu"), rule("thanos-series-per-vcpu")];
+function sizeThanosInstance(series: Operand, {rule}: SizingContext, hubs: readonly Value[] = []): Resources<Operand> {
+  const cores = rule("thanos-vcpu");
+  const seriesPerVcpu = rule("thanos-series-per-vcpu");
   const memory = [rule("thanos-memory"), rule("thanos-memory-per-million-series")];
   return {
-    vcpu: figure("vCPU per Thanos instance", "vCPU", thanosVcpu, cores, series, each, ...hubs),
+    vcpu: figure("vCPU per Thanos instance", "vCPU", thanosVcpu, cores, series, seriesPerVcpu, ...hubs),
     memoryGiB: figure("Memory per Thanos instance", "GiB", thanosMemory, ...memory, series, ...hubs)
   };
 }
 
-function globalLine(id: Role, component: string, unit: Unit): BillLineValues {
-  return lineOf({id, region: GLOBAL, role: id, component}, unit);
+function buildGlobalLine(id: Role, component: string, unit: ComponentSize): BillLineValues {
+  return buildComponentLine({id, region: GLOBAL, role: id, component}, unit);
 }
 
 function none(unit: string): Value {
   return fromScenario("layout", "None required", unit, 0);
 }
 
-function hubLines(management: Placement, {series}: FleetDemand, context: SizingContext): BillLineValues[] {
-  const hubs = hubsOf(management, context);
-  const unit = {...thanosSize(series, context, [hubs]), storageGB: context.rule("node-storage-floor")};
-  const named = {role: "regional-observability", component: "Regional observability"} as const;
-  return hubPlaces(management, hubs).map(({id, region}) => lineOf({id, region, ...named}, unit, hubs));
+function buildHubLines(management: Placement, {series}: FleetDemand, context: SizingContext): BillLineValues[] {
+  const hubs = countHubs(management, context);
+  const unit = {...sizeThanosInstance(series, context, [hubs]), storageGB: context.rule("node-storage-floor")};
+  const identity = {role: "regional-observability", component: "Regional observability"} as const;
+  return distributeHubs(management, hubs).map(({id, region}) =>
+    buildComponentLine({id, region, ...identity}, unit, hubs)
+  );
 }
 
-/** A line of nodes, or of one instance; `each` counts instances that have a line each. */
-function lineOf(
+/** Builds a BOM line of nodes or instances. `instanceCount` is the total if each instance has a separate line. */
+function buildComponentLine(
   {id, region, role, component}: Pick<BillLineValues, "id" | "region" | "role" | "component">,
-  unit: Unit,
-  each?: Value
+  unit: ComponentSize,
+  instanceCount?: Value
 ): BillLineValues {
-  const one = fromScenario("layout", "Single instance", "instances", 1);
-  const instances = unit.nodes === undefined ? (unit.instances ?? instancesOf(component, one, each)) : undefined;
+  const singleInstance = fromScenario("layout", "Single instance", "instances", 1);
+  const instances =
+    unit.nodes === undefined
+      ? (unit.instances ?? describeInstanceCount(component, singleInstance, instanceCount))
+      : undefined;
   const sizes = eachColumn((column) => rangeOf(unit[column] ?? none(columns[column].unit)));
   const hostsEtcd = controlPlanes.includes(role);
   const row = {role, component, hostsEtcd, storageClass: "SSD", basis: "demand", source: "headroom"} as const;
-  return lineAt({id, region}, instances, (count = sizes.nodes) => withTotals(row, sizes, count));
+  return buildLineAt({id, region}, instances, (count = sizes.nodes) => withTotals(row, sizes, count));
 }

@@ -1,3 +1,6 @@
+// Sizes management clusters from their shares of the fleet. Where a region has many, they are all built to one
+// standard size.
+
 import {flatGroup, group} from "d3-array";
 import {memoize} from "../../engine/memoize.js";
 import {
@@ -27,187 +30,225 @@ import {basisOf} from "./basis.js";
 import {type DiskWrites, disksOf} from "./disk-writes.js";
 import {apiMemoryOf, limitUsage, scaleOutLimitUsage} from "./limit-usage.js";
 
-/** A management cluster with everything that follows from its part of the fleet; most is worked out when asked for. */
+/** A management cluster sized for its share of the fleet. Its function properties are computed on first use. */
 export interface SizedManagementCluster {
   readonly part: FleetShare;
-  /** Of the environments that it manages. */
+  /** The sizing context of the subfleet that this management cluster belongs to. */
   readonly context: SizingContext;
   readonly table: GuidePosition;
   readonly demand: () => DemandValues;
-  /** What demand alone would buy. */
+  /** Returns the BOM lines under calculated sizing, regardless of the scenario's sizing basis. */
   readonly asked: () => readonly BillLineSpec[];
+  /** Returns the BOM lines under the scenario's sizing basis. */
   readonly rows: () => readonly BillLineSpec[];
   readonly rowsWithDisks: () => readonly (BillLineSpec & DiskWrites)[];
   readonly targets: () => readonly TargetValues[];
   readonly uses: () => readonly LimitUse[];
-  /** The uses of limits that more management clusters mend. */
+  /** Returns the usage of only those limits that adding management clusters relieves. */
   readonly mendable: () => readonly LimitUse[];
-  /** How near it has come to the size beyond which there are more of them instead; above 1 it is too large. */
+  /** The cluster's load relative to the maximum size of a management cluster. Above 1, the plan adds clusters. */
   readonly grown: Value;
+  /** Whether the nodes were enlarged to match the standard management cluster. */
   readonly isStandard?: boolean;
 }
 
-type Setting = Pick<Placement, "layout" | "shards">;
+type LayoutSetting = Pick<Placement, "layout" | "shards">;
 
-/** `known` is what need not be worked out again, or is given. */
-function sizePart(
-  part: FleetShare,
-  setting: Setting,
+/** Sizes one management cluster. `known` supplies results that should be used instead of being computed. */
+function sizeOneCluster(
+  fleetShare: FleetShare,
+  setting: LayoutSetting,
   context: SizingContext,
   known: Partial<Pick<SizedManagementCluster, "demand" | "asked">> = {}
 ): SizedManagementCluster {
-  const [basis, fleetTier] = [basisOf(context), tierOf(context).id];
-  const table = tableFor(part, fleetTier, context);
-  const {demand = lazy(() => demandOf(part, managementNodeCount(context), context))} = known;
-  const {asked = lazy(() => sizeNodeGroupsByDemand(demand(), context))} = known;
-  const load = {table, demand, asked};
-  const rows = lazy(() => basis.rows(load, context).concat(hostedRow(part, context) ?? []));
-  const targets = lazy(() => basis.targets(knownTargets(table.tier, part.clusters, context), load, context));
+  const basis = basisOf(context);
+  const fleetTier = tierOf(context).id;
+  const table = tableFor(fleetShare, fleetTier, context);
+  const {demand = lazy(() => demandOf(fleetShare, managementNodeCount(context), context))} = known;
+  const {asked: calculatedRows = lazy(() => sizeNodeGroupsByDemand(demand(), context))} = known;
+  const load = {table, demand, asked: calculatedRows};
+
+  const rows = lazy(() => basis.rows(load, context).concat(hostedRow(fleetShare, context) ?? []));
+  const targets = lazy(() => basis.targets(knownTargets(table.tier, fleetShare.clusters, context), load, context));
   const rowsWithDisks = lazy(() => {
     const disks = disksOf(rows(), demand(), targets, context);
     return rows().map((row) => ({...row, ...disks(row)}));
   });
-  const site = () => ({...setting, demand: demand(), rows: rows(), fleetTier, context});
-  const mendable = lazy(() => scaleOutLimitUsage(site()));
-  const uses = lazy(() => limitUsage(site(), mendable()));
-  const ofMeasured = "Workload clusters relative to the largest benchmarked hub";
-  const grown = figure(ofMeasured, "ratio", share, part.clusters, context.rule("hub-clusters"));
-  return {part, context, table, demand, asked, rows, rowsWithDisks, targets, uses, mendable, grown};
+
+  const limitInput = () => ({...setting, demand: demand(), rows: rows(), fleetTier, context});
+  const scaleOutUsages = lazy(() => scaleOutLimitUsage(limitInput()));
+  const limitUsages = lazy(() => limitUsage(limitInput(), scaleOutUsages()));
+
+  const sizeLabel = "Workload clusters relative to the largest benchmarked hub";
+  const sizeRatio = figure(sizeLabel, "ratio", share, fleetShare.clusters, context.rule("hub-clusters"));
+  return {
+    part: fleetShare,
+    context,
+    table,
+    demand,
+    asked: calculatedRows,
+    rows,
+    rowsWithDisks,
+    targets,
+    uses: limitUsages,
+    mendable: scaleOutUsages,
+    grown: sizeRatio
+  };
 }
 
-/** From so many in a region on, management clusters are built alike: two full ones would cost twice as much as one. */
-const MANY = 3;
+/** Regions with at least this many management clusters use the standard size. For two, it would double the cost. */
+const MIN_STANDARDIZED_CLUSTERS = 3;
 
-/** The standard management cluster, and whether those there are shall be like it: limits ask for as many. */
+/** The standard management cluster, and whether the plan's management clusters should be built to its size. */
 export interface Standard {
   readonly one: () => SizedManagementCluster;
+  /** Whether to use the standard size. It applies only if limits require this many management clusters. */
   readonly applies: boolean;
 }
 
-/** Parts with the same numbers are sized once: a fleet of a hundred has few sizes. */
+/** Sizes a management cluster for each share of the fleet. Equal shares are sized once and reuse the result. */
 export function sizeManagementClusters(
-  parts: readonly FleetShare[],
-  {layout, shards}: Setting,
+  fleetShares: readonly FleetShare[],
+  {layout, shards}: LayoutSetting,
   context: SizingContext,
   standard?: Standard
 ): SizedManagementCluster[] {
   const setting = {layout, shards};
-  if (parts.length === 1) return parts.map((part) => sizePart(part, setting, context)); // as of most fleets
-  const inRegions = group(parts, ({region}) => region);
+  if (fleetShares.length === 1) return fleetShares.map((fleetShare) => sizeOneCluster(fleetShare, setting, context)); // This is the common case.
+
+  const inRegions = group(fleetShares, ({region}) => region);
   const groups = flatGroup(
-    parts,
-    ({region}) => Math.min(MANY, inRegions.get(region)?.length ?? 1),
+    fleetShares,
+    ({region}) => Math.min(MIN_STANDARDIZED_CLUSTERS, inRegions.get(region)?.length ?? 1),
     ({clusters}) => cacheKey(clusters),
     ({machines}) => cacheKey(machines)
   );
-  const found = new Map<FleetShare, SizedManagementCluster>();
-  for (const [count, , , alike] of groups) {
-    let sized = sizePart(forAll(alike as [FleetShare, ...FleetShare[]]), setting, context);
-    if (standard && count > 1) sized = {...sized, grown: shareOfStandard(sized.demand(), standard.one().demand())};
-    if (standard?.applies && count === MANY) sized = raiseToStandardSize(sized, standard.one(), setting, context);
+
+  const sizedByShare = new Map<FleetShare, SizedManagementCluster>();
+  for (const [count, , , equalShares] of groups) {
+    let sized = sizeOneCluster(pickRepresentative(equalShares as [FleetShare, ...FleetShare[]]), setting, context);
+    if (standard && count > 1) sized = {...sized, grown: compareWithStandard(sized.demand(), standard.one().demand())};
+    if (standard?.applies && count === MIN_STANDARDIZED_CLUSTERS)
+      sized = raiseToStandardSize(sized, standard.one(), setting, context);
     const {demand} = sized;
-    for (const part of alike) found.set(part, {...sized, part, demand: lazy(() => demandAt(demand(), part))});
+    for (const fleetShare of equalShares)
+      sizedByShare.set(fleetShare, {...sized, part: fleetShare, demand: lazy(() => demandAt(demand(), fleetShare))});
   }
-  return parts.map((part) => found.get(part) as SizedManagementCluster);
+  return fleetShares.map((fleetShare) => sizedByShare.get(fleetShare) as SizedManagementCluster);
 }
 
-/** The first of some parts of the same size, in whose place the others are sized as well. */
-function forAll([first, ...others]: readonly [FleetShare, ...FleetShare[]]): FleetShare {
+/** Returns the first of several equal shares, labeled so that explanations show it represents all of them. */
+function pickRepresentative([first, ...others]: readonly [FleetShare, ...FleetShare[]]): FleetShare {
   if (!others.length) return first;
   const place = `one of ${others.length + 1} identical management clusters`;
   return {...first, clusters: withLocation(place, first.clusters), machines: withLocation(place, first.machines)};
 }
 
 function raiseToStandardSize(
-  own: SizedManagementCluster,
+  actual: SizedManagementCluster,
   standard: SizedManagementCluster,
-  setting: Setting,
+  setting: LayoutSetting,
   context: SizingContext
 ): SizedManagementCluster {
-  const {part, demand, grown} = own;
-  const fits = fitsStandard(demand(), standard.demand(), grown, context);
-  const rolesOf = ({asked}: SizedManagementCluster) =>
-    asked()
+  const {part: fleetShare, demand, grown: sizeRatio} = actual;
+  const fits = fitsStandard(demand(), standard.demand(), sizeRatio, context);
+  const listRoles = ({asked: calculatedRows}: SizedManagementCluster) =>
+    calculatedRows()
       .map(({role}) => role)
       .join();
-  const isLaidOutAlike = rolesOf(own) === rolesOf(standard);
-  const asked = isLaidOutAlike
-    ? own.asked()
+  const hasSameRoles = listRoles(actual) === listRoles(standard);
+  const demandRows = hasSameRoles
+    ? actual.asked()
     : sizeNodeGroupsByDemand(demand(), context, selectDedicatedTiers(standard.demand(), context));
-  const rows = asked.map((row, index) => {
-    // metrics of workload clusters follow their machines, of which the standard one has few
-    const isOwn = row.role === "observability" && context.scenario.centraliseMetrics;
-    return isOwn ? row : standardRow(standard.asked()[index] ?? row, row, fits);
+
+  const rows = demandRows.map((row, index) => {
+    // Workload cluster metrics grow with the machine count, which is low in the standard cluster.
+    const keepsCalculatedSize = row.role === "observability" && context.scenario.centraliseMetrics;
+    return keepsCalculatedSize ? row : mergeWithStandardLine(standard.asked()[index] ?? row, row, fits);
   });
-  return {...sizePart(part, setting, context, {demand, asked: () => rows}), grown, isStandard: true};
+  return {
+    ...sizeOneCluster(fleetShare, setting, context, {demand, asked: () => rows}),
+    grown: sizeRatio,
+    isStandard: true
+  };
 }
 
 /**
- * The standard management cluster: full to what may be used, with the machines for each cluster that rules.csv says. Its
- * size follows from everything but the fleet's, so that a fleet that grows buys more of the same and never asks for less.
+ * Sizes the standard management cluster: one filled to its usable capacity, at the machines per cluster in rules.csv.
+ * Its size does not depend on the fleet size, so a growing fleet adds identical clusters and never needs less hardware.
  */
 export const standardManagementCluster = memoize(
   (context: SizingContext): SizedManagementCluster => {
     const setting = {layout: "multi", shards: fromScenario("layout", "Not sharded", "shards", 1)} as const;
-    const size = (load: PartLoad) => sizePart({id: "standard", region: "", ...load}, setting, context);
-    const machines = context.limit("objects-per-type"); // each is an object, so that about as many fit
+    const size = (load: PartLoad) => sizeOneCluster({id: "standard", region: "", ...load}, setting, context);
+    // Each machine is one object of its type, so the object limit is a good first guess.
+    const machines = context.limit("objects-per-type");
     const clusters = figure("Workload clusters at the object limit", "clusters")`
       {machines}${machines} / {machines per cluster}${context.rule("standard-density")}`;
-    // the first step is exact where use grows in proportion, the second makes up for what an empty one uses already
+
+    // The first step is exact if usage is proportional to load. The second corrects for an empty cluster's base usage.
     return scaleToLimit(scaleToLimit(size({clusters, machines}), size), size);
   },
   ({scenario, catalog}) => [currentEvaluator(), catalog, JSON.stringify({...scenario, clusters: 0, machines: 0})],
   16
 );
 
-/** What decides how large a management cluster is: there can be more workers, and a Prometheus is split. */
-const loads = [(demand: DemandValues) => apiMemoryOf(demand), ({apiServerCores}: DemandValues) => apiServerCores];
+/** The API server loads that bound a management cluster's size. Workers can be added and Prometheus can be sharded. */
+const sizeDrivers = [(demand: DemandValues) => apiMemoryOf(demand), ({apiServerCores}: DemandValues) => apiServerCores];
 
-/** A management cluster that has grown until it uses all that may be used of a limit that more of them mend. */
+/** Scales a management cluster's load so that it uses all usable capacity of its tightest scale-out limit. */
 function scaleToLimit(
-  one: SizedManagementCluster,
+  cluster: SizedManagementCluster,
   size: (load: PartLoad) => SizedManagementCluster
 ): SizedManagementCluster {
-  const {filled: used} = fullestOf(one.mendable(), ({filled}) => filled);
-  if (holdsForAllSamples((share) => Math.abs(share - 1) < 1e-9, used)) return one;
-  const full = (label: string, unit: string, load: Value) => figure(
+  const {filled: used} = fullestOf(cluster.mendable(), ({filled: usableShare}) => usableShare);
+  if (holdsForAllSamples((share) => Math.abs(share - 1) < 1e-9, used)) return cluster;
+
+  const scaleToCapacity = (label: string, unit: string, load: Value) => figure(
     `${label} per management cluster at capacity`,
     unit
   )`
     {load}${load} / {share of usable capacity}${used}`;
   return size({
-    clusters: full("Workload clusters", "clusters", one.part.clusters),
-    machines: full("Machines", "machines", one.part.machines)
+    clusters: scaleToCapacity("Workload clusters", "clusters", cluster.part.clusters),
+    machines: scaleToCapacity("Machines", "machines", cluster.part.machines)
   });
 }
 
-/** How much of the standard management cluster's nodes one would use; above 1 it is larger. */
-function shareOfStandard(own: DemandValues, standard: DemandValues): Value {
-  const likely = loads.map((load) => [load(own).likely, load(standard).likely]);
+/** Returns a cluster's API server load relative to the standard management cluster. Above 1, it is larger. */
+function compareWithStandard(actual: DemandValues, standard: DemandValues): Value {
+  const likely = sizeDrivers.map((load) => [load(actual).likely, load(standard).likely]);
   const shares = likely.map((both) =>
     figure("Load relative to a standard management cluster", "ratio", share, ...both)
   );
-  return fullestOf(shares, (one) => one);
+  return fullestOf(shares, (ratio) => ratio);
 }
 
-/** Whether the standard management cluster's workers carry one's own controllers, metrics and platform. */
-function fitsStandard(own: DemandValues, standard: DemandValues, used: Value, context: SizingContext): boolean {
+/**
+ * Returns whether the standard management cluster's workers can run this cluster's controllers, metrics and platform.
+ */
+function fitsStandard(actual: DemandValues, standard: DemandValues, used: Value, context: SizingContext): boolean {
   const platform = resolvePlatform(context);
-  const asked = (demand: DemandValues) => {
+  const listRequests = (demand: DemandValues) => {
     const metrics = monitoringRequests(platform, demand, context);
     const {controllerCores, controllerMemoryGiB} = demand;
-    const carried = [metrics.vcpu, metrics.memoryGiB, controllerCores, controllerMemoryGiB];
+    const tierRequests = [metrics.vcpu, metrics.memoryGiB, controllerCores, controllerMemoryGiB];
     const requests = platformRequests(platform, demand, context);
-    return [requests.vcpu, requests.memoryGiB, ...carried.map((of) => estimateOf(of).likely)];
+    return [requests.vcpu, requests.memoryGiB, ...tierRequests.map((amount) => estimateOf(amount).likely)];
   };
-  const [here, there] = [asked(own), asked(standard)];
-  const isCarried = (share: number, ...amounts: number[]) =>
-    share <= 1 && here.every((_, index) => (amounts[index] ?? 0) <= (amounts[index + here.length] ?? 0));
-  return branchOn(isCarried, used, ...here, ...there);
+
+  const actualRequests = listRequests(actual);
+  const standardRequests = listRequests(standard);
+  const fitsWithin = (share: number, ...amounts: number[]) =>
+    share <= 1 &&
+    actualRequests.every((_, index) => (amounts[index] ?? 0) <= (amounts[index + actualRequests.length] ?? 0));
+  return branchOn(fitsWithin, used, ...actualRequests, ...standardRequests);
 }
 
-/** Workers that fit are the same in number and size; other figures, such as the disks, may be larger. */
-function standardRow(standard: BillLineSpec, own: BillLineSpec, fits: boolean): BillLineSpec {
+/**
+ * Returns the larger of a standard and a calculated BOM line. Workers that fit keep the standard count, CPU and memory.
+ */
+function mergeWithStandardLine(standard: BillLineSpec, actual: BillLineSpec, fits: boolean): BillLineSpec {
   const {nodes, vcpu, memoryGiB} = standard;
-  return largerRow(standard, fits && own.role === "platform" ? {...own, nodes, vcpu, memoryGiB} : own);
+  return largerRow(standard, fits && actual.role === "platform" ? {...actual, nodes, vcpu, memoryGiB} : actual);
 }

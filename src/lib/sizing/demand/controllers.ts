@@ -1,3 +1,5 @@
+// Estimates the CPU, memory, API calls and restart time of Cluster API's controller managers and related operators.
+
 import type {Reconciler} from "../../catalog/demand-schemas.js";
 import {defaultRow, hasReached} from "../../catalog/versions.js";
 import {
@@ -34,42 +36,113 @@ import {hostedClusters} from "./hosted-control-planes.js";
 
 type TotalKey = "reconcilesPerSecond" | "controllerQps" | "controllerMemoryGiB" | "controllerCores";
 
-function total(key: TotalKey, parts: readonly Estimate<Value>[]): Estimate<Value> {
+function sumDemand(key: TotalKey, parts: readonly Estimate<Value>[]): Estimate<Value> {
   const {label, unit} = demandFigures[key];
   return sumValues(label, unit, parts);
 }
 
-type Pod = ReturnType<typeof podOf>;
+/** The peak memory and CPU of one controller manager or operator. */
+interface PodDemand<Id> {
+  readonly id: Id;
+  readonly memoryGiB: Estimate<Value>;
+  readonly cores: Estimate<Value>;
+}
 
-/** What the pods of Cluster API and its operators ask for, by which nodes are sized. Sources: S002, S003. */
-export function podsOf(load: ClusterLoad, context: SizingContext) {
-  const reconciles = ownReconciles(load, context);
-  const pods = managers.map((id) => podOf(id, reconciles, load, context));
-  const operators = operatorsOf(load, context);
-  const all = [...pods, ...operators];
-  const controllerMemoryGiB = total(
+/** The total memory and CPU of Cluster API's controller managers and of the operators that accompany them. */
+export interface ControllerResourceDemand {
+  readonly controllerMemoryGiB: Estimate<Value>;
+  readonly controllerCores: Estimate<Value>;
+  /** The operators that the provider or hosted control planes require, such as Ironic or Kamaji. */
+  readonly operators: readonly PodDemand<OperatorId>[];
+}
+
+/** The resources of each Cluster API controller manager, with the totals that nodes are sized for. */
+export interface ControllerPodDemand {
+  readonly pods: readonly PodDemand<Manager>[];
+  readonly sizes: ControllerResourceDemand;
+}
+
+/** The API traffic, resources and restart time of one controller manager. */
+interface ManagerDemand {
+  readonly id: Manager;
+  readonly callsPerSecond: Estimate<Value>;
+  /** The manager's default client QPS limit, or null if it has none. */
+  readonly defaultQps: Value | null;
+  /** The client QPS limit in the generated configuration, or null if the manager has no limit. */
+  readonly tunedQps: Value | null;
+  /** The peak memory, which the manager reaches while creating clusters or just after it starts. */
+  readonly memoryGiB: Estimate<Value>;
+  /** The steady-state memory. */
+  readonly restMemoryGiB: Estimate<Value>;
+  readonly cores: Estimate<Value>;
+  /** The time to catch up after a restart at the default QPS limit, or null if it has not been measured. */
+  readonly restartMinutes: Estimate<Value> | null;
+  /** The time to catch up after a restart at the tuned QPS limit, or null if it has not been measured. */
+  readonly tunedRestartMinutes: Estimate<Value> | null;
+}
+
+/** The reconcile rate of one reconciler, and the concurrency that it needs. */
+export interface ReconcilerDemand {
+  readonly id: string;
+  readonly manager: Reconciler["manager"];
+  /** The command-line flag that sets the reconciler's concurrency. */
+  readonly flag: string;
+  readonly perSecond: Value;
+  /** The default number of reconciler workers, or null if it is unknown. */
+  readonly defaultConcurrency: Value | null;
+  readonly concurrency: Estimate<Value>;
+}
+
+/** The reconciles, API calls and workload cluster connections of Cluster API's controller managers. */
+export interface ControllerActivity {
+  readonly reconcilesPerSecond: Estimate<Value>;
+  readonly controllerQps: Estimate<Value>;
+  /** The time that the slowest manager needs to catch up after a restart. */
+  readonly restartDrainMinutes: Estimate<Value>;
+  /** The rate of health probes sent to workload clusters. */
+  readonly probesPerSecond: Estimate<Value>;
+  readonly workloadConnections: Estimate<Value>;
+  readonly controllers: readonly ManagerDemand[];
+  readonly reconcilers: readonly ReconcilerDemand[];
+}
+
+/** Estimates the CPU and memory of Cluster API's controller managers and related operators. Sources: S002, S003. */
+export function podsOf(load: ClusterLoad, context: SizingContext): ControllerPodDemand {
+  const reconciles = computeProviderReconcileRate(load, context);
+  const pods = managers.map((id) => estimateManagerPod(id, reconciles, load, context));
+  const operators = estimateOperators(load, context);
+  const combined = [...pods, ...operators];
+
+  const controllerMemoryGiB = sumDemand(
     "controllerMemoryGiB",
-    all.map(({memoryGiB}) => memoryGiB)
+    combined.map(({memoryGiB}) => memoryGiB)
   );
-  const controllerCores = total(
+  const controllerCores = sumDemand(
     "controllerCores",
-    all.map(({cores}) => cores)
+    combined.map(({cores}) => cores)
   );
   return {pods, sizes: {controllerMemoryGiB, controllerCores, operators}};
 }
 
-/** What the managers of Cluster API do, and how fast their clients may be. Sources: S002, and the flags of Cluster API. */
-export function controllersOf(pods: readonly Pod[], load: ClusterLoad, context: SizingContext) {
+/**
+ * Estimates the managers' reconcile rates, API calls and restart times. Sources: S002 and Cluster API's flag defaults.
+ */
+export function controllersOf(
+  pods: readonly PodDemand<Manager>[],
+  load: ClusterLoad,
+  context: SizingContext
+): ControllerActivity {
   const {constant} = context;
-  const reconcilers = context.catalog.reconcilers.map((row) => reconcilerOf(row, load, context));
-  const controllers = pods.map((pod) => controllerOf(pod, reconcilers, load, context));
+  const reconcilers = context.catalog.reconcilers.map((row) => estimateReconciler(row, load, context));
+  const controllers = pods.map((pod) => estimateManager(pod, reconcilers, load, context));
   const restarts = controllers.flatMap(({restartMinutes}) => restartMinutes ?? []);
+
   return {
-    reconcilesPerSecond: total(
+    reconcilesPerSecond: sumDemand(
       "reconcilesPerSecond",
       reconcilers.map(({perSecond}) => certain(perSecond))
     ),
-    controllerQps: total(
+    controllerQps: sumDemand(
       "controllerQps",
       controllers.map(({callsPerSecond}) => callsPerSecond)
     ),
@@ -85,64 +158,70 @@ export function controllersOf(pods: readonly Pod[], load: ClusterLoad, context: 
 
 export const perSync = formula("{objects} / ({sync period in minutes} × 60)");
 
-/** Little's law: workers so that 70 % of them are busy, not below the default. */
+/**
+ * Computes the reconciler workers needed to stay at the target utilization (Little's law), but at least the default.
+ */
 export const workersFor = formula(
   "max({default}, ceil({reconciles/s} × {seconds per reconcile} / {target utilization}%))"
 );
 
-export type ReconcilerDemand = ReturnType<typeof reconcilerOf>;
-
-function reconcilerOf(row: Reconciler, load: ClusterLoad, context: SizingContext) {
+function estimateReconciler(row: Reconciler, load: ClusterLoad, context: SizingContext): ReconcilerDemand {
   const {constant, rule} = context;
-  const objects = objectsOf(row, watchedLoad(row.manager, load, context));
-  const perSecond = resyncOf(`Reconcile rate (${row.id})`, objects, row.manager, context);
-  const workers = managerDefault(row.manager, "concurrency", context, row.id);
-  const given = workers ?? fromScenario("capiVersion", "No known default", "workers", 1);
-  const busy = [perSecond, constant("seconds-per-reconcile"), rule("workers-busy")];
+  const objects = countReconciledObjects(row, getWatchedLoad(row.manager, load, context));
+  const perSecond = computeResyncRate(`Reconcile rate (${row.id})`, objects, row.manager, context);
+  const workers = getFlagDefault(row.manager, "concurrency", context, row.id);
+  const minWorkers = workers ?? fromScenario("capiVersion", "No known default", "workers", 1);
+  const loadOperands = [perSecond, constant("seconds-per-reconcile"), rule("workers-busy")];
   return {
     id: row.id,
     manager: row.manager,
     flag: row.flag,
     perSecond,
     defaultConcurrency: workers,
-    concurrency: figure(`Reconciler concurrency (${row.id})`, "workers", workersFor, given, ...busy)
+    concurrency: figure(`Reconciler concurrency (${row.id})`, "workers", workersFor, minWorkers, ...loadOperands)
   };
 }
 
-function objectsOf({counts, id}: Reconciler, load: ClusterLoad): Value {
+function countReconciledObjects({counts, id}: Reconciler, load: ClusterLoad): Value {
   if (counts === "cluster") return load.clusters;
   if (counts === "machine") return load.machines;
   if (counts === "machineDeployment") return load.machineDeployments;
   return sumValues(`Reconciled objects (${id})`, "objects", [load.clusters, load.machineDeployments]);
 }
 
-const restPer = {core: "cluster", kcp: "cluster", cabpk: "machine", infrastructure: "reconcile"} as const;
+/** The unit that each manager's steady-state CPU is proportional to. */
+const steadyCpuUnits = {core: "cluster", kcp: "cluster", cabpk: "machine", infrastructure: "reconcile"} as const;
 
-function podOf(id: Manager, reconcile: Value, load: ClusterLoad, context: SizingContext) {
+function estimateManagerPod(
+  id: Manager,
+  reconcile: Value,
+  load: ClusterLoad,
+  context: SizingContext
+): PodDemand<Manager> {
   const {constant, input} = context;
-  const seen = watchedLoad(id, load, context);
-  const counts = {cluster: seen.clusters, machine: seen.machines, reconcile};
+  const watched = getWatchedLoad(id, load, context);
+  const counts = {cluster: watched.clusters, machine: watched.machines, reconcile};
   const creation = {label: `${managerNames[id]} CPU time to create all machines`, unit: "s"};
   return {
     id,
-    memoryGiB: memoryOf(id, load, context),
+    memoryGiB: estimatePeakMemory(id, load, context),
     cores: figure(`${managerNames[id]} CPU`, "cores")`
-      {steady-state millicores per unit}${constant(`${id}-cpu-per-${restPer[id]}`)} × {units}${counts[restPer[id]]}
+      {steady-state millicores per unit}${constant(`${id}-cpu-per-${steadyCpuUnits[id]}`)} × {units}${counts[steadyCpuUnits[id]]}
       / 1000
-      + {CPU seconds to create all machines}${creationLoad(creation, `${id}-seconds`, seen, context)}
+      + {CPU seconds to create all machines}${creationLoad(creation, `${id}-seconds`, watched, context)}
       / ({upgrade window in hours}${input("upgradeWindowHours")} × 3600)`
   };
 }
 
-function controllerOf(
-  {id, memoryGiB, cores}: Pod,
+function estimateManager(
+  {id, memoryGiB, cores}: PodDemand<Manager>,
   reconcilers: readonly ReconcilerDemand[],
   load: ClusterLoad,
   context: SizingContext
-) {
+): ManagerDemand {
   const {constant} = context;
-  const seen = watchedLoad(id, load, context);
-  const qps = qpsOf(id, reconcilers, load, context);
+  const watched = getWatchedLoad(id, load, context);
+  const qps = estimateApiCalls(id, reconcilers, load, context);
   return {
     id,
     ...qps,
@@ -151,41 +230,46 @@ function controllerOf(
       {retained share}${constant("manager-memory-at-rest")} × {peak memory}${memoryGiB}
       + (1 − {retained share}) × {base memory}${constant(`${id}-memory`)} / 1024`,
     cores,
-    restartMinutes: restartOf(id, qps.defaultQps, seen, context),
-    /** With the client limit that the configuration sets. */
-    tunedRestartMinutes: restartOf(id, qps.tunedQps, seen, context)
+    restartMinutes: estimateRestartMinutes(id, qps.defaultQps, watched, context),
+    tunedRestartMinutes: estimateRestartMinutes(id, qps.tunedQps, watched, context)
   };
 }
 
 export function managersMemory(load: ClusterLoad, context: SizingContext): Estimate<Value>[] {
-  return managers.map((id) => memoryOf(id, load, context));
+  return managers.map((id) => estimatePeakMemory(id, load, context));
 }
 
-/** Those that reconcile whole clusters: what they take while they do, and after a restart, is measured. */
-const worksOnClusters = (id: Manager) => id === "core" || id === "kcp";
+/** Returns whether a manager reconciles whole clusters. Only those have measurements of working memory and restarts. */
+const reconcilesClusters = (id: Manager) => id === "core" || id === "kcp";
 
 const peakMemory = formula(
   "({base memory} + {cache memory}[ + {memory per active cluster} × min({clusters}, {concurrency})]) / 1024"
 );
 
-/** Memory while clusters are created or it has just started, which its limit has to hold. */
-function memoryOf(id: Manager, load: ClusterLoad, context: SizingContext): Estimate<Value> {
+/**
+ * Estimates a manager's peak memory in GiB, reached while creating clusters or after starting. Its limit must cover
+ * this.
+ */
+function estimatePeakMemory(id: Manager, load: ClusterLoad, context: SizingContext): Estimate<Value> {
   const {constant} = context;
-  const work = worksOnClusters(id)
+  const work = reconcilesClusters(id)
     ? [constant("memory-per-busy-cluster"), load.clusters, constant("busy-clusters")]
     : [];
-  const kept = [constant(`${id}-memory`), cacheOf(id, load, context)];
-  return figure(`${managerNames[id]} memory`, "GiB", peakMemory, ...kept, ...work);
+  const baseAndCache = [constant(`${id}-memory`), estimateCacheMemory(id, load, context)];
+  return figure(`${managerNames[id]} memory`, "GiB", peakMemory, ...baseAndCache, ...work);
 }
 
-/** A provider's follows the objects that it caches. The others cache all clusters and machines, whoever works on them. */
-function cacheOf(id: Manager, load: ClusterLoad, {constant, counts}: SizingContext): Estimate<Value> {
-  const each = (unit: string) => constant(`${id}-memory-per-${unit}`);
+/**
+ * Estimates a manager's cache in MiB. The provider's depends on its objects; the others cache all clusters and
+ * machines.
+ */
+function estimateCacheMemory(id: Manager, load: ClusterLoad, {constant, counts}: SizingContext): Estimate<Value> {
+  const memoryPer = (unit: string) => constant(`${id}-memory-per-${unit}`);
   const memory = figure(`${managerNames[id]} cache memory`, "MiB");
   if (id !== "infrastructure")
-    return memory`${each("cluster")} × ${load.clusters} + ${each("machine")} × ${load.machines}`;
+    return memory`${memoryPer("cluster")} × ${load.clusters} + ${memoryPer("machine")} × ${load.machines}`;
   const size = {label: "Provider cache size", unit: "MB"};
-  return memory`${each("byte")} × ${countIn(size, counts.cachedKB, load, thousandthsOfProducts)} MB in GiB × 1024`;
+  return memory`${memoryPer("byte")} × ${countIn(size, counts.cachedKB, load, thousandthsOfProducts)} MB in GiB × 1024`;
 }
 
 export const restartCalls = formula(
@@ -193,42 +277,63 @@ export const restartCalls = formula(
 );
 
 export const restartTime = variadicFormula(
-  (start, calls, each, qps) =>
-    `(${start} + ${calls} × ${qps === undefined ? `${each} / 1000` : `max(${each} / 1000, 1 / ${qps})`}) / 60`,
+  (start, calls, msPerCall, qps) =>
+    `(${start} + ${calls} × ${qps === undefined ? `${msPerCall} / 1000` : `max(${msPerCall} / 1000, 1 / ${qps})`}) / 60`,
   ["startup seconds", "calls", "ms per call", "client QPS limit"]
 );
 
-/** After a restart a manager applies what is there already. Null where nobody measured how long that takes. */
-function restartOf(id: Manager, qps: Value | null, {clusters, machines}: ClusterLoad, context: SizingContext) {
-  if (!worksOnClusters(id)) return null;
+/**
+ * Estimates the minutes a restarted manager needs to reconcile all existing objects, or null if it was never measured.
+ */
+function estimateRestartMinutes(
+  id: Manager,
+  qps: Value | null,
+  {clusters, machines}: ClusterLoad,
+  context: SizingContext
+) {
+  if (!reconcilesClusters(id)) return null;
+
   const constant = (name: string) => context.constant(`${id}-restart-${name}`);
-  const each = [constant("calls-per-cluster"), clusters, constant("calls-per-machine"), machines];
+  const loadOperands = [constant("calls-per-cluster"), clusters, constant("calls-per-machine"), machines];
   const name = managerNames[id];
-  const calls = figure(`${name} API calls after a restart`, "calls", restartCalls, constant("calls"), ...each);
-  const started = context.constant("manager-start");
-  const slowly = () => figure(`${name} warm-up time`, "s")`
-    {startup seconds}${started} + min({calls}${calls}, {warm-up calls}${constant("first-calls")})
+  const calls = figure(`${name} API calls after a restart`, "calls", restartCalls, constant("calls"), ...loadOperands);
+
+  const startupSeconds = context.constant("manager-start");
+  const estimateWarmUp = () => figure(`${name} warm-up time`, "s")`
+    {startup seconds}${startupSeconds} + min({calls}${calls}, {warm-up calls}${constant("first-calls")})
     × {extra ms per call}${constant("first-ms")} / 1000`;
-  const terms = [id === "core" ? slowly() : started, calls, constant("ms-per-call"), ...(qps === null ? [] : [qps])];
+  const terms = [
+    id === "core" ? estimateWarmUp() : startupSeconds,
+    calls,
+    constant("ms-per-call"),
+    ...(qps === null ? [] : [qps])
+  ];
   return figure(`${name} restart time`, "min", restartTime, ...terms);
 }
 
 export const qpsFor = formula("max({default}, ceil({calls/s} / {target utilization}%)[, {default in newer versions}])");
 
-/** Calls a second: reconciles times the calls of an idle one. Null where nothing limits the client. */
-function qpsOf(id: Manager, reconcilers: readonly ReconcilerDemand[], load: ClusterLoad, context: SizingContext) {
+/** Estimates a manager's idle API call rate and its default and tuned QPS limits. A null limit means unlimited. */
+function estimateApiCalls(
+  id: Manager,
+  reconcilers: readonly ReconcilerDemand[],
+  load: ClusterLoad,
+  context: SizingContext
+) {
   const {constant, rule} = context;
   const rates =
     id === "infrastructure"
-      ? [infrastructureRate(load, context)]
+      ? [computeProviderApiReconcileRate(load, context)]
       : reconcilers.filter(({manager}) => manager === id).map(({perSecond}) => perSecond);
   const calls = rates.flatMap((rate) => [rate, constant("calls-per-reconcile")]);
   const callsPerSecond = figure(`${managerNames[id]} API call rate`, "calls/s", sumOfProducts, ...calls);
   const {likely} = callsPerSecond;
-  const defaultQps = managerDefault(id, "qps", context);
-  const hasFlag = managerRow(context, id, "qps", "")?.flag; // some versions have a limit that no flag raises
+
+  const defaultQps = getFlagDefault(id, "qps", context);
+  const hasFlag = findFlagDefaultRow(context, id, "qps", "")?.flag; // In some versions, no flag can raise the limit.
   if (!defaultQps || !hasFlag) return {callsPerSecond, defaultQps, tunedQps: defaultQps};
-  const terms = [defaultQps, likely, rule("qps-used"), ...scaledQps(id, context)];
+
+  const terms = [defaultQps, likely, rule("qps-used"), ...listNewerQpsDefaults(id, context)];
   const tunedQps = figure(`${managerNames[id]} client QPS (tuned)`, "calls/s", qpsFor, ...terms);
   return {callsPerSecond, defaultQps, tunedQps};
 }
@@ -237,33 +342,41 @@ const newestQps = memoize((catalog: SizingContext["catalog"], component: CapiCom
   defaultRow(catalog, component, "qps", capiVersions.at(-1) ?? "")
 );
 
-/** The newest default of Cluster API's own managers, which scale tests led to, for older ones from the medium tier on. */
-function scaledQps(id: Manager, context: SizingContext): Value[] {
+/**
+ * Returns the newest release's default QPS, which came from scale tests, as a minimum for older releases. It applies
+ * to Cluster API's own managers from the Medium scale tier on; otherwise the list is empty.
+ */
+function listNewerQpsDefaults(id: Manager, context: SizingContext): Value[] {
   const component = componentOf(id, context.scenario);
   if (!component || hasOwnVersion(component) || tierOf(context).id === "small") return [];
   const row = newestQps(context.catalog, component);
   return row ? [fromTable("capi/flag-defaults.csv", row, "value")] : [];
 }
 
-/** Reconciles that call the API server: those of the provider's cluster and machine objects. */
-function infrastructureRate(load: ClusterLoad, context: SizingContext): Value {
+/**
+ * Returns the rate of the provider's reconciles that call the API server: those of its clusters, machines and pools.
+ */
+function computeProviderApiReconcileRate(load: ClusterLoad, context: SizingContext): Value {
   const pools = load.pools ? [load.pools.count] : [];
   const objects = [load.clusters, load.machines, ...pools];
-  const all = sumValues("Provider clusters, machines and pools", "objects", objects);
-  return resyncOf("Provider cluster and machine reconcile rate", all, "infrastructure", context);
+  const combined = sumValues("Provider clusters, machines and pools", "objects", objects);
+  return computeResyncRate("Provider cluster and machine reconcile rate", combined, "infrastructure", context);
 }
 
-function ownReconciles(load: ClusterLoad, context: SizingContext): Value {
+function computeProviderReconcileRate(load: ClusterLoad, context: SizingContext): Value {
   const {counts} = context;
-  const objects = countIn({label: "Provider objects", unit: "objects"}, counts.ownObjects, load);
-  return resyncOf("Provider reconcile rate", objects, "infrastructure", context);
+  const objects = countIn({label: "Provider objects", unit: "objects"}, counts.providerObjects, load);
+  return computeResyncRate("Provider reconcile rate", objects, "infrastructure", context);
 }
 
-function resyncOf(label: string, objects: Value, manager: Manager, context: SizingContext): Value {
+function computeResyncRate(label: string, objects: Value, manager: Manager, context: SizingContext): Value {
   return figure(label, "reconciles/s", perSync, objects, syncPeriod(manager, context));
 }
 
-/** The component of the flag catalogue behind a manager, if it has one; the in-memory provider is a part of CAPD since v1.10. */
+/**
+ * Returns the component in capi/flag-defaults.csv that implements a manager, or `undefined` for an unknown provider.
+ * The in-memory provider has been part of CAPD since v1.10.
+ */
 export function componentOf(
   manager: Manager,
   {provider, capiVersion}: {provider: Provider; capiVersion: string}
@@ -281,60 +394,75 @@ export function isOfProvider(component: string): boolean {
   return hasOwnVersion(component) || component === "capim" || component === "capd";
 }
 
-/** Of a manager without a sync period of its own, controller-runtime's stands in the flag catalogue. */
+/** Returns a manager's sync period in minutes: the scenario's value, or controller-runtime's default if it is fixed. */
 function syncPeriod(manager: Manager, context: SizingContext): Value {
   const fixed = manager === "infrastructure" && factsOf(context.scenario.provider).hasFixedSyncPeriod;
-  return (fixed ? managerDefault(manager, "sync-period-min", context) : undefined) ?? context.input("syncPeriodMin");
+  return (fixed ? getFlagDefault(manager, "sync-period-min", context) : undefined) ?? context.input("syncPeriodMin");
 }
 
-const managerRow = memoize(
-  ({scenario, catalog}: SizingContext, manager: Manager, what: CapiSetting, reconciler: string) => {
+const findFlagDefaultRow = memoize(
+  ({scenario, catalog}: SizingContext, manager: Manager, setting: CapiSetting, reconciler: string) => {
     const component = componentOf(manager, scenario);
-    return component && defaultRow(catalog, component, what, versionOf(component, scenario), reconciler);
+    return component && defaultRow(catalog, component, setting, versionOf(component, scenario), reconciler);
   },
-  ({catalog, scenario: {provider, capiVersion, providerVersion}}, ...asked) => [
+  ({catalog, scenario: {provider, capiVersion, providerVersion}}, ...lookupKeys) => [
     catalog,
     provider,
     capiVersion,
     providerVersion,
-    ...asked
+    ...lookupKeys
   ]
 );
 
-function managerDefault(manager: Manager, what: CapiSetting, context: SizingContext, reconciler = ""): Value | null {
-  const row = managerRow(context, manager, what, reconciler);
+function getFlagDefault(manager: Manager, setting: CapiSetting, context: SizingContext, reconciler = ""): Value | null {
+  const row = findFlagDefaultRow(context, manager, setting, reconciler);
   return row && row.value !== null ? fromTable("capi/flag-defaults.csv", row, "value") : null;
 }
 
 export type Versions = Pick<Scenario, "capiVersion" | "provider" | "providerVersion">;
 
+/** Returns the version of a Cluster API component. "newest" resolves to the latest compatible provider release. */
 export function versionOf(component: CapiComponent, {capiVersion, provider, providerVersion}: Versions): string {
   if (!hasOwnVersion(component)) return capiVersion;
   return providerVersion === "newest" ? (newestFitting(provider, capiVersion) ?? "") : providerVersion;
 }
 
-/** That of control planes looks after KubeadmControlPlanes, which only clusters with control-plane machines have. */
-function watchedLoad(manager: Manager, load: ClusterLoad, {scenario}: SizingContext): ClusterLoad {
+/**
+ * Returns the load that a manager watches. The control plane manager sees only clusters with control plane machines.
+ */
+function getWatchedLoad(manager: Manager, load: ClusterLoad, {scenario}: SizingContext): ClusterLoad {
   const {classes, controlPlaneMachines} = scenario;
   if (manager !== "kcp") return load;
-  const own = classes.filter((row) => row.controlPlaneMachines > 0);
-  if (classes.length ? own.length === classes.length : controlPlaneMachines > 0) return load;
-  if (own.length) {
+
+  const kubeadmProfiles = classes.filter((row) => row.controlPlaneMachines > 0);
+  if (classes.length ? kubeadmProfiles.length === classes.length : controlPlaneMachines > 0) return load;
+  if (kubeadmProfiles.length) {
     const clusters = clustersOfClasses(
       "Clusters with control plane machines",
       load.clusters,
       "with control plane machines",
-      own,
+      kubeadmProfiles,
       scenario
     );
     return {...load, clusters};
   }
+
   const field = classes.length ? "classes" : "controlPlaneMachines";
-  const none = (of: string) => fromScenario(field, `${of} with a KubeadmControlPlane`, of.toLowerCase(), 0);
+  const none = (noun: string) => fromScenario(field, `${noun} with a KubeadmControlPlane`, noun.toLowerCase(), 0);
   return {...load, clusters: none("Clusters"), machines: none("Machines")};
 }
 
-export function infrastructureOf(load: ClusterLoad, context: SizingContext) {
+/** The time and IP addresses that the infrastructure provider needs to create a management cluster's machines. */
+export interface InfrastructureDemand {
+  /** The provisioning time of one machine. */
+  readonly createSeconds: Estimate<Value>;
+  /** The number of machines that the provider creates concurrently. */
+  readonly createdAtOnce: Estimate<Value>;
+  readonly provisioningHours: Estimate<Value>;
+  readonly ipAddresses: Estimate<Value>;
+}
+
+export function infrastructureOf(load: ClusterLoad, context: SizingContext): InfrastructureDemand {
   const machines = certain(load.machines);
   const {seconds, atOnce} = paceOf(context);
   return {
@@ -346,14 +474,21 @@ export function infrastructureOf(load: ClusterLoad, context: SizingContext) {
   };
 }
 
-export type CreationPace = ReturnType<typeof paceOf>;
+/** The speed at which an infrastructure provider creates machines. */
+export interface CreationPace {
+  /** The provisioning time of one machine. */
+  readonly seconds: Estimate<Value>;
+  /** The number of machines that the provider creates concurrently. */
+  readonly atOnce: Value;
+}
 
-/** How long the provider takes for a machine, and how many it creates at once for a management cluster: as set or published. */
-export function paceOf({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">) {
+/** Returns the provisioning time and concurrency for one management cluster, from the scenario or published figures. */
+export function paceOf({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): CreationPace {
   const {provider, prismCreateSeconds, prismConcurrency} = scenario;
   const published = (id: string) => estimateIn("rollout/constants.csv", catalog.rolloutConstants, id);
-  const own = `created-at-once-${provider}`;
-  const atOnce = "Provisioning concurrency per management cluster";
+  const concurrencyId = `created-at-once-${provider}`;
+  const concurrencyLabel = "Provisioning concurrency per management cluster";
+
   return {
     seconds:
       prismCreateSeconds === "auto"
@@ -361,44 +496,47 @@ export function paceOf({scenario, catalog}: Pick<SizingContext, "scenario" | "ca
         : certain(fromScenario("prismCreateSeconds", "Provisioning time per machine", "s", prismCreateSeconds)),
     atOnce:
       prismConcurrency === "auto"
-        ? published(catalog.rolloutConstants.some(({id}) => id === own) ? own : "created-at-once").likely
-        : fromScenario("prismConcurrency", atOnce, "machines", prismConcurrency)
+        ? published(catalog.rolloutConstants.some(({id}) => id === concurrencyId) ? concurrencyId : "created-at-once")
+            .likely
+        : fromScenario("prismConcurrency", concurrencyLabel, "machines", prismConcurrency)
   };
 }
 
-/** What a program takes in thousandths, or in MiB, of its unit: its own, and so much for each of a count. */
-const programUse = (divisor: number) =>
+/** Creates a formula for base usage plus usage per unit. `divisor` converts MiB to GiB, or millicores to cores. */
+const createOperatorUsageFormula = (divisor: number) =>
   variadicFormula(
-    (own, each, count) => `${each === undefined ? own : `(${own} + ${each} × ${count})`} / ${divisor}`,
+    (base, perUnit, count) => `${perUnit === undefined ? base : `(${base} + ${perUnit} × ${count})`} / ${divisor}`,
     ["base usage", "usage per unit", "units"]
   );
-const [programMemory, programCores] = [programUse(1024), programUse(1000)];
+const operatorMemoryFormula = createOperatorUsageFormula(1024);
+const operatorCoresFormula = createOperatorUsageFormula(1000);
 
-/** The same of a program that cannot use more than so many millicores, however much there is to do. */
-const programCoresUpTo = formula("min({base usage} + {usage per unit} × {units}, {maximum}) / 1000");
+/** Computes the cores of an operator whose CPU usage has a ceiling, regardless of its load. */
+const cappedOperatorCoresFormula = formula("min({base usage} + {usage per unit} × {units}, {maximum}) / 1000");
 
-/** Ironic makes hosts, the Bare Metal Operator asks it to, and both know no clusters; Kamaji has each control plane. */
-function operatorsOf(load: ClusterLoad, context: SizingContext) {
+/** Estimates the additional operators. Metal3's operators scale with hosts, and Kamaji with hosted control planes. */
+function estimateOperators(load: ClusterLoad, context: SizingContext): PodDemand<OperatorId>[] {
   const {constant, scenario} = context;
   const operator = (
     id: OperatorId,
     name: string,
     memory: Estimate<Value>[],
     cores: Estimate<Value>[],
-    rule = programCores
+    rule = operatorCoresFormula
   ) => ({
     id,
-    memoryGiB: figure(`${name} memory`, "GiB", programMemory, ...memory),
+    memoryGiB: figure(`${name} memory`, "GiB", operatorMemoryFormula, ...memory),
     cores: figure(`${name} CPU`, "cores", rule, ...cores)
   });
+
   const hosts = certain(load.machines);
-  const ofMetal3 = () => [
+  const estimateMetal3 = () => [
     operator(
       "ironic",
       "Ironic",
       [constant("ironic-memory")],
       [constant("ironic-cpu"), constant("ironic-cpu-per-host"), hosts, constant("ironic-cpu-most")],
-      programCoresUpTo
+      cappedOperatorCoresFormula
     ),
     operator(
       "bmo",
@@ -408,16 +546,18 @@ function operatorsOf(load: ClusterLoad, context: SizingContext) {
     ),
     operator("ipam", "IPAM controller", [constant("ipam-memory")], [constant("ipam-cpu")])
   ];
+
   const hosted = scenario.hostedControlPlanes === "kamaji" ? hostedClusters(load, context) : null;
-  const ofKamaji = (clusters: Estimate<Value>) =>
+  const estimateKamaji = (clusters: Estimate<Value>) =>
     operator(
       "kamaji",
       "Kamaji",
       [constant("kamaji-memory"), constant("kamaji-memory-per-cluster"), clusters],
       [constant("kamaji-cpu"), constant("kamaji-cpu-per-cluster"), clusters]
     );
+
   return [
-    ...(factsOf(scenario.provider).hostOperator ? ofMetal3() : []),
-    ...(hosted === null ? [] : [ofKamaji(certain(hosted))])
+    ...(factsOf(scenario.provider).hostOperator ? estimateMetal3() : []),
+    ...(hosted === null ? [] : [estimateKamaji(certain(hosted))])
   ];
 }

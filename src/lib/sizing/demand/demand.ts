@@ -1,3 +1,6 @@
+// Estimates what a share of the fleet demands of its management cluster: etcd storage, API server CPU and memory,
+// controllers and metrics.
+
 import type {Constant} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {
@@ -42,64 +45,136 @@ import {
   withMachineObjects,
   workerVcpu
 } from "../base/context.js";
-import {controllersOf, infrastructureOf, podsOf} from "./controllers.js";
+import {
+  type ControllerActivity,
+  type ControllerResourceDemand,
+  controllersOf,
+  type InfrastructureDemand,
+  infrastructureOf,
+  podsOf
+} from "./controllers.js";
 import {type TenantDemand, tenantDemandOf} from "./platform.js";
 
 type MeasurableFigure = (typeof measurableFigures)[number];
-type Stored = ReturnType<typeof storedOf>;
-type Pods = ReturnType<typeof podsOf>["sizes"];
-type Run = ReturnType<typeof controllersOf>;
-type Metrics = ReturnType<typeof metricsOf>;
-type Own = ReturnType<typeof infrastructureOf>;
-type Kept = ReturnType<typeof objectStorageOf>;
 
-export interface DemandValues extends ClusterLoad, Stored, Pods, Run, Metrics, Own, Kept {
+/** The memory and CPU that the API servers need. */
+interface ApiServerDemand {
+  /** The memory of one API server after a burst of provisioning has filled its watch cache history. */
+  readonly apiServerMemoryGB: Estimate<Value>;
+  /** The memory of one API server after a restart, when its watch cache history is empty. */
+  readonly apiServerRestartMemoryGB: Estimate<Value>;
+  /** The CPU of all API servers together during a fleet upgrade. */
+  readonly apiServerCores: Estimate<Value>;
+}
+
+/** The objects that a management cluster stores, and the load that they put on etcd and the API servers. */
+interface ControlPlaneDemand extends ApiServerDemand {
+  readonly objects: Estimate<Value>;
+  readonly customResources: Estimate<Value>;
+  /** The size of all objects, without old revisions or storage overhead. */
+  readonly logicalMB: Estimate<Value>;
+  /** The size of the etcd database, including the uncompacted revisions from a burst of provisioning. */
+  readonly etcdDbMB: Estimate<Value>;
+  /** The size of the etcd database after compaction and defragmentation. */
+  readonly etcdCleanMB: Estimate<Value>;
+  readonly etcdQuotaGiB: Estimate<Value>;
+  /** The database size at which the etcd quota alert fires. */
+  readonly etcdAlarmMB: Estimate<Value>;
+  /** The memory of one etcd member. */
+  readonly etcdMemoryGiB: Estimate<Value>;
+  readonly steadyWritesPerSecond: Estimate<Value>;
+  /** The etcd write rate while all machines are replaced within the upgrade window. */
+  readonly peakWritesPerSecond: Estimate<Value>;
+}
+
+/** The metric series of a management cluster, and the resources that one Prometheus replica needs for all of them. */
+interface MonitoringDemand {
+  /** The number of series that describe Cluster API objects. */
+  readonly capiSeries: Estimate<Value>;
+  readonly series: Estimate<Value>;
+  /** The memory of kube-state-metrics. */
+  readonly stateMetricsMemoryGB: Estimate<Value>;
+  readonly prometheusMemoryGB: Estimate<Value>;
+  readonly prometheusCores: Estimate<Value>;
+  readonly prometheusDiskGB: Estimate<Value>;
+}
+
+/** The storage that Thanos needs to retain a management cluster's metrics. */
+interface LongTermMetricsDemand {
+  readonly objectStorageTB: Estimate<Value>;
+  readonly compactorDiskGB: Estimate<Value>;
+}
+
+/** The estimated load on one management cluster. Most figures have a low, a likely and a high value. */
+export interface DemandValues
+  extends ClusterLoad,
+    ControlPlaneDemand,
+    ControllerResourceDemand,
+    ControllerActivity,
+    MonitoringDemand,
+    InfrastructureDemand,
+    LongTermMetricsDemand {
+  /** The number of machines that count toward the provider's limit, such as that of Prism Central or vCenter. */
   readonly prismVms: Estimate<Value>;
+  /** The number of namespace shards that the sharded layout would need. */
   readonly shards: Estimate<Value>;
 }
 
+/** The estimated load on one management cluster, with plain numbers. */
 export type Demand = Evaluated<DemandValues>;
 
+/** The demand figures combined over all management clusters. */
 export type FleetDemand = Readonly<Record<FleetFigure, Estimate<Value>>>;
 
-export function demandOf(part: FleetShare, nodes: Value, context: SizingContext): DemandValues {
-  const load = computeClusterLoad(part, context);
-  const seen = withMachineObjects(load);
-  const {pods: own, sizes} = podsOf(seen, context);
+/** The demand figures that node sizing does not need, and that are therefore computed on first access. */
+type LazyDemandKey = keyof ControllerActivity | keyof InfrastructureDemand | keyof LongTermMetricsDemand | "shards";
+
+/**
+ * Estimates the load that a share of the fleet puts on its management cluster.
+ *
+ * @param nodes the number of nodes in the management cluster itself
+ */
+export function demandOf(fleetShare: FleetShare, nodes: Value, context: SizingContext): DemandValues {
+  const load = computeClusterLoad(fleetShare, context);
+  const objectLoad = withMachineObjects(load);
+  const {pods, sizes} = podsOf(objectLoad, context);
   const {pools, ...counts} = load;
   const machines = {prismVms: certain(load.machines), ...(pools && {pools})};
-  const metrics = metricsOf(seen, nodes, context);
-  // much quicker than to spread so many fields
-  const sized: Omit<DemandValues, keyof Run | keyof Own | keyof Kept | "shards"> = Object.assign(
+  const metrics = estimateMonitoringDemand(objectLoad, nodes, context);
+
+  // Object.assign is much faster than spreading this many fields.
+  const sized: Omit<DemandValues, LazyDemandKey> = Object.assign(
     counts,
-    storedOf(seen, nodes, context),
+    estimateControlPlaneDemand(objectLoad, nodes, context),
     sizes,
     metrics,
     machines
   );
-  const run = lazy(() => controllersOf(own, seen, context));
-  const creation = lazy(() => infrastructureOf(load, context));
-  const kept = lazy(() => objectStorageOf(metrics.series, context));
-  return defineLazyProperties(asMeasured(sized, context), {
-    reconcilesPerSecond: () => run().reconcilesPerSecond,
-    controllerQps: () => run().controllerQps,
-    restartDrainMinutes: () => run().restartDrainMinutes,
-    probesPerSecond: () => run().probesPerSecond,
-    workloadConnections: () => run().workloadConnections,
-    controllers: () => run().controllers,
-    reconcilers: () => run().reconcilers,
-    createSeconds: () => creation().createSeconds,
-    createdAtOnce: () => creation().createdAtOnce,
-    provisioningHours: () => creation().provisioningHours,
-    ipAddresses: () => creation().ipAddresses,
-    objectStorageTB: () => kept().objectStorageTB,
-    compactorDiskGB: () => kept().compactorDiskGB,
-    shards: () => shardsOf(seen, context)
+
+  const activity = lazy(() => controllersOf(pods, objectLoad, context));
+  const infrastructure = lazy(() => infrastructureOf(load, context));
+  const longTermMetrics = lazy(() => estimateLongTermMetrics(metrics.series, context));
+
+  return defineLazyProperties(applyCalibration(sized, context), {
+    reconcilesPerSecond: () => activity().reconcilesPerSecond,
+    controllerQps: () => activity().controllerQps,
+    restartDrainMinutes: () => activity().restartDrainMinutes,
+    probesPerSecond: () => activity().probesPerSecond,
+    workloadConnections: () => activity().workloadConnections,
+    controllers: () => activity().controllers,
+    reconcilers: () => activity().reconcilers,
+    createSeconds: () => infrastructure().createSeconds,
+    createdAtOnce: () => infrastructure().createdAtOnce,
+    provisioningHours: () => infrastructure().provisioningHours,
+    ipAddresses: () => infrastructure().ipAddresses,
+    objectStorageTB: () => longTermMetrics().objectStorageTB,
+    compactorDiskGB: () => longTermMetrics().compactorDiskGB,
+    shards: () => estimateShards(objectLoad, context)
   });
 }
 
-/** What a running cluster showed of a figure, as a multiple of the model's, holds for every fleet planned from there. */
-function asMeasured<Sized extends Pick<DemandValues, MeasurableFigure>>(
+/** Multiplies modeled figures by the calibration factors that were measured on a running management cluster. */
+function applyCalibration<Sized extends Pick<DemandValues, MeasurableFigure>>(
   demand: Sized,
   {scenario}: SizingContext
 ): Sized {
@@ -112,63 +187,80 @@ function asMeasured<Sized extends Pick<DemandValues, MeasurableFigure>>(
   return measured.length ? {...demand, ...Object.fromEntries(measured)} : demand;
 }
 
-export function demandAt(demand: DemandValues, part: FleetShare): DemandValues {
-  return demand.id === part.id && demand.clusters === part.clusters ? demand : {...demand, ...part};
+/** Returns the same demand under the ID and region of another management cluster with an equal share of the fleet. */
+export function demandAt(demand: DemandValues, fleetShare: FleetShare): DemandValues {
+  return demand.id === fleetShare.id && demand.clusters === fleetShare.clusters ? demand : {...demand, ...fleetShare};
 }
 
-/** Whole shards by clusters, and by machines where a second pair is given. */
-const shardsFor = variadicFormula(
+/** Counts the shards needed for pairs of load and capacity per shard, taking the highest result. */
+const shardCountFormula = variadicFormula(
   (...terms) => `max(1, ${inGroups(2, terms, (load, capacity) => `ceil(${load} / ${capacity})`).join(", ")})`
 );
 
-/** Shards by clusters alone; the high figure also keeps each type within what a namespace may hold. */
-function shardsOf({clusters, machines}: ClusterLoad, {rule, limit}: SizingContext): Estimate<Value> {
+/** Counts shards by clusters. The high estimate also keeps each resource type within the per-namespace object limit. */
+function estimateShards({clusters, machines}: ClusterLoad, {rule, limit}: SizingContext): Estimate<Value> {
   const byClusters = [clusters, rule("clusters-per-shard")];
-  const strict = figureOf("shards", shardsFor, ...byClusters, machines, limit("objects-per-namespace"));
-  return {...figureOf("shards", shardsFor, ...byClusters), high: strict.high};
+  const strict = figureOf("shards", shardCountFormula, ...byClusters, machines, limit("objects-per-namespace"));
+  return {...figureOf("shards", shardCountFormula, ...byClusters), high: strict.high};
 }
 
 /**
- * The fleet's figures from those of its management clusters; a single one has the fleet's. The compactor works on the
- * blocks of one Prometheus at a time, so it needs room for the largest of them alone.
+ * Combines the demand of all management clusters. Most figures are summed, and some use the maximum. For example, the
+ * Thanos Compactor processes one Prometheus's blocks at a time, so it needs disk only for the largest.
  */
 export function fleetDemand(parts: readonly DemandValues[]): FleetDemand {
   const [only] = parts;
   const total = (key: FleetFigure) => {
     if (only && parts.length === 1) return only[key];
-    const {label, unit, fleet: of} = demandFigures[key];
-    const inAll = parts.map((part) => withLocation(part.id, part[key]));
-    return figure(`${label}, fleet-wide`, unit, of === "largest" ? largest : sum, ...inAll);
+    const {label, unit, fleet: aggregation} = demandFigures[key];
+    const values = parts.map((fleetShare) => withLocation(fleetShare.id, fleetShare[key]));
+    return figure(`${label}, fleet-wide`, unit, aggregation === "largest" ? largest : sum, ...values);
   };
   return Object.fromEntries(fleetFigureKeys.map((key) => [key, total(key)])) as FleetDemand;
 }
 
 const measuredAs = {objects: "objects", series: "series", "database MB": "etcdDbMB"} as const;
 
-/** The most that a management cluster has of a unit in which constants were measured, and its path in the plan. */
-function mostOf(unit: NonNullable<Constant["measuredUnit"]>, parts: readonly DemandValues[]) {
+/** Returns the highest value of a unit among the management clusters, with its explanation path. */
+function findMaxInUnit(unit: NonNullable<Constant["measuredUnit"]>, parts: readonly DemandValues[]) {
   const isCount = unit === "clusters" || unit === "machines";
-  const values = parts.map((part) => ({
-    value: numberOf(isCount ? part[unit] : part[measuredAs[unit]].likely),
-    path: `demand.managementClusters.${part.id}.${isCount ? unit : `${measuredAs[unit]}.likely`}`
+  const values = parts.map((fleetShare) => ({
+    value: numberOf(isCount ? fleetShare[unit] : fleetShare[measuredAs[unit]].likely),
+    path: `demand.managementClusters.${fleetShare.id}.${isCount ? unit : `${measuredAs[unit]}.likely`}`
   }));
-  return values.reduce((most, next) => (next.value > most.value ? next : most));
+  return values.reduce((highest, next) => (next.value > highest.value ? next : highest));
 }
 
-type Planned = {readonly scenario: Scenario; readonly demand: {readonly managementClusters: readonly DemandValues[]}};
+type PlanWithDemand = {
+  readonly scenario: Scenario;
+  readonly demand: {readonly managementClusters: readonly DemandValues[]};
+};
+
+/** A demand constant, and how a plan compares with the range over which the constant was measured. */
+export interface MeasuredRangeComparison {
+  readonly constant: Constant;
+  /** The plan's highest value in the measured unit and its explanation path, or null if the constant has no range. */
+  readonly here: {readonly value: number; readonly path: string} | null;
+  /** Whether the plan uses the constant above its measured range. */
+  readonly beyond: boolean;
+}
 
 /**
- * Whether a plan lies beyond the measured range of each constant that it rests on: some are of programs that not every
- * fleet has, or of old releases. `here` is null where a constant names no range.
+ * Compares a plan with the measured range of every demand constant. A constant for an operator or a Cluster API
+ * version that the plan does not use is never reported as exceeded.
  */
-export function measuredRanges({demand: {managementClusters: parts}, scenario}: Planned, catalog: Catalog) {
-  const most = memoize(mostOf);
+export function measuredRanges(
+  {demand: {managementClusters: parts}, scenario}: PlanWithDemand,
+  catalog: Catalog
+): MeasuredRangeComparison[] {
+  const getMax = memoize(findMaxInUnit);
   const absent = operatorIds.filter((name) => !parts.some(({operators}) => operators.some(({id}) => id === name)));
   const isUsed = ({id}: Constant) =>
     constantFor(id, isOfRun2023(scenario.capiVersion), catalog) === id &&
     !absent.some((name) => id.startsWith(`${name}-`));
+
   return catalog.constants.map((constant) => {
-    const here = constant.measuredUnit && most(constant.measuredUnit, parts);
+    const here = constant.measuredUnit && getMax(constant.measuredUnit, parts);
     return {
       constant,
       here,
@@ -177,26 +269,31 @@ export function measuredRanges({demand: {managementClusters: parts}, scenario}: 
   });
 }
 
-/** The database is mapped into memory. */
+/** Computes an etcd member's memory in GiB. It grows with the database, because etcd maps the database into memory. */
 export const etcdMemory = formula("({base memory} + {memory per database byte} × {database size}) MB in GiB");
 
-function storedOf(load: ClusterLoad, nodes: Value, context: SizingContext) {
+function estimateControlPlaneDemand(load: ClusterLoad, nodes: Value, context: SizingContext): ControlPlaneDemand {
   const {constant, rule, input} = context;
-  const others = tenantDemandOf(load, context);
-  const counted = (key: "objects" | "customResources", ...more: Value[]) => {
+  const otherOperators = tenantDemandOf(load, context);
+  const counted = (key: "objects" | "customResources", ...additional: Value[]) => {
     const {label, unit} = demandFigures[key];
-    return certain(sumValues(label, unit, [countIn({label, unit}, context.counts[key], load), ...more]));
+    return certain(sumValues(label, unit, [countIn({label, unit}, context.counts[key], load), ...additional]));
   };
-  const objects = counted("objects", ...(others ? [others.customResources, others.nativeObjects] : []));
-  const sizes = sizesOf(load, others, context);
+
+  const objects = counted(
+    "objects",
+    ...(otherOperators ? [otherOperators.customResources, otherOperators.nativeObjects] : [])
+  );
+  const sizes = estimateStoredSizes(load, otherOperators, context);
   const writes = creationLoad({label: "Writes to create all machines", unit: "writes"}, "writes", load, context);
-  const database = databaseOf(writes, sizes, others, context);
+  const database = estimateDatabaseSize(writes, sizes, otherOperators, context);
   const etcdQuotaGiB = certain(context.limit("etcd-db"));
-  const steadyWritesPerSecond = steadyOf(load, nodes, others, context);
+  const steadyWritesPerSecond = estimateSteadyWrites(load, nodes, otherOperators, context);
   const memory = [constant("etcd-memory"), constant("etcd-memory-per-byte"), database.etcdDbMB];
+
   return {
     objects,
-    customResources: counted("customResources", ...(others ? [others.customResources] : [])),
+    customResources: counted("customResources", ...(otherOperators ? [otherOperators.customResources] : [])),
     logicalMB: sizes.logicalMB,
     ...database,
     etcdQuotaGiB,
@@ -206,44 +303,67 @@ function storedOf(load: ClusterLoad, nodes: Value, context: SizingContext) {
     peakWritesPerSecond: figureOf("peakWritesPerSecond")`
       {steady-state writes/s}${steadyWritesPerSecond} + {writes to replace all machines}${writes}
       / ({upgrade window in hours}${input("upgradeWindowHours")} × 3600)`,
-    ...apiServerOf(load, writes, objects, sizes, others, context)
+    ...estimateApiServerDemand(load, writes, objects, sizes, otherOperators, context)
   };
 }
 
-type StoredSizes = ReturnType<typeof sizesOf>;
+/** The stored size of a management cluster's objects. */
+interface StoredSizes {
+  /** The size of the custom resources of Cluster API and its providers. */
+  readonly clusterApiMB: Estimate<Value>;
+  /** The size of built-in Kubernetes objects. */
+  readonly nativeMB: Estimate<Value>;
+  /** The size of all objects, including those of other operators. */
+  readonly logicalMB: Estimate<Value>;
+}
 
-function sizesOf(load: ClusterLoad, others: TenantDemand | null, context: SizingContext) {
+function estimateStoredSizes(
+  load: ClusterLoad,
+  otherOperators: TenantDemand | null,
+  context: SizingContext
+): StoredSizes {
   const {constant, counts, input} = context;
   const size = constant("object-size");
-  const sized = (label: string, each: typeof counts.customKB) =>
+  const sized = (label: string, kBPerUnit: typeof counts.customKB) =>
     figure(label, "MB")`
       ${size}
-      × ${countIn({label: `${label} (benchmarked)`, unit: "MB"}, each, load, thousandthsOfProducts)}`;
+      × ${countIn({label: `${label} (benchmarked)`, unit: "MB"}, kBPerUnit, load, thousandthsOfProducts)}`;
+
   const clusterApiMB = sized("Custom resource size", counts.customKB);
-  const own = sized("Built-in object size", counts.nativeKB);
+  const builtInMB = sized("Built-in object size", counts.nativeKB);
   const withSets = figure("Built-in object size, including ClusterResourceSets", "MB")`
-    {built-in object size}${own} + {ClusterResourceSet kB per cluster}${input("crsPayloadKB")}
+    {built-in object size}${builtInMB} + {ClusterResourceSet kB per cluster}${input("crsPayloadKB")}
     × {clusters}${load.clusters} / 1000`;
-  const withMore = (label: string, of: Estimate<Value>, more: Value) => figure(label, "MB")`${of} + ${more}`;
-  const customMB = others ? withMore("Total custom resource size", clusterApiMB, others.customMB) : clusterApiMB;
-  const nativeMB = others
-    ? withMore("Total built-in object size (Secrets, pods and others)", withSets, others.nativeMB)
+
+  const addSize = (label: string, base: Estimate<Value>, additional: Value) =>
+    figure(label, "MB")`${base} + ${additional}`;
+  const customMB = otherOperators
+    ? addSize("Total custom resource size", clusterApiMB, otherOperators.customMB)
+    : clusterApiMB;
+  const nativeMB = otherOperators
+    ? addSize("Total built-in object size (Secrets, pods and others)", withSets, otherOperators.nativeMB)
     : withSets;
   return {clusterApiMB, nativeMB, logicalMB: figureOf("logicalMB")`${customMB} + ${nativeMB}`};
 }
 
 export const percentOfGib = formula("{threshold}% × {quota} GiB in MB");
 
-/** A wave of creation adds revisions that etcd has not compacted yet, as do other tenants; the file keeps their room. */
-function databaseOf(
+/**
+ * Estimates the size of the etcd database. Provisioning bursts and other operators add revisions that are not yet
+ * compacted, and the file does not shrink after compaction.
+ */
+function estimateDatabaseSize(
   writes: Estimate<Value>,
   {logicalMB}: StoredSizes,
-  others: TenantDemand | null,
+  otherOperators: TenantDemand | null,
   context: SizingContext
 ) {
   const {constant} = context;
-  const [base, bolt, seconds] = [constant("base-database"), constant("bolt-factor"), constant("revision-seconds")];
-  const kept = figure(
+  const base = constant("base-database");
+  const bolt = constant("bolt-factor");
+  const seconds = constant("revision-seconds");
+
+  const retainedWrites = figure(
     "Uncompacted revisions after a provisioning burst",
     "writes",
     storedWrites,
@@ -251,18 +371,19 @@ function databaseOf(
     constant("burst-writes"),
     seconds
   );
-  const ofOthers = others ? [others.writtenMBPerSecond, seconds] : [];
-  const old = figure(
+  const otherOperatorOperands = otherOperators ? [otherOperators.writtenMBPerSecond, seconds] : [];
+  const revisionsMB = figure(
     "Size of uncompacted revisions",
     "MB",
     oldRevisions,
-    kept,
+    retainedWrites,
     constant("written-object"),
-    ...ofOthers
+    ...otherOperatorOperands
   );
+
   return {
     etcdDbMB: figureOf("etcdDbMB")`{empty database size}${base} + {storage overhead factor}${bolt}
-      × ({object data}${logicalMB} + {uncompacted revisions}${old})`,
+      × ({object data}${logicalMB} + {uncompacted revisions}${revisionsMB})`,
     etcdCleanMB: figureOf(
       "etcdCleanMB"
     )`{empty database size}${base} + {storage overhead factor}${bolt} × {object data}${logicalMB}`
@@ -273,56 +394,60 @@ const oldRevisions = formula(
   "{writes} × {kB per write} / 1000[ + {MB/s from other operators} × {retention in seconds}]"
 );
 
-function steadyOf(
+function estimateSteadyWrites(
   load: ClusterLoad,
   nodes: Value,
-  others: TenantDemand | null,
+  otherOperators: TenantDemand | null,
   context: SizingContext
 ): Estimate<Value> {
   const {constant} = context;
-  // without upgrades: node leases, leader leases, events and status patches of machines
-  const own = figureOf("steadyWritesPerSecond")`
+  // Outside upgrades, the writes are node leases, leader leases, events and machine status patches.
+  const clusterApiWrites = figureOf("steadyWritesPerSecond")`
     {lease writes/s per node}${constant("node-lease-writes")} × {nodes}${nodes}
     + {lease writes/s per leader}${constant("leader-lease-writes")} × {leaders}${constant("leaders")}
     + ({hourly events per machine}${constant("events-per-machine-hour")}
     + {hourly patches per machine}${constant("patches-per-machine-hour")}) × {machines}${load.machines} / 3600`;
-  return others ? figureOf("steadyWritesPerSecond")`${own} + ${others.writesPerSecond}` : own;
+  return otherOperators
+    ? figureOf("steadyWritesPerSecond")`${clusterApiWrites} + ${otherOperators.writesPerSecond}`
+    : clusterApiWrites;
 }
 
-const VERSIONS = "capi/versions.csv";
+const CAPI_VERSIONS_FILE = "capi/versions.csv";
 
 const liveHeap = formula("{base heap} + {CRDs} × {heap per CRD} + {decoded objects}[ + {watch cache history}]");
 
 /**
- * An API server holds everything, each object decoded once for each version it is served in. The history of events that
- * a wave of creation fills stays until later writes push it out. Source: heap profiles of kube-apiserver v1.36.3, and
- * apiserver's watch_cache.go.
+ * Estimates API server memory and CPU. Each API server caches every object, decoded once per served version. The watch
+ * cache history from a provisioning burst stays in memory until later writes evict it.
+ * Source: heap profiles of kube-apiserver v1.36.3, and apiserver's watch_cache.go.
  */
-function apiServerOf(
+function estimateApiServerDemand(
   load: ClusterLoad,
   writes: Estimate<Value>,
   objects: Estimate<Value>,
   sizes: StoredSizes,
-  others: TenantDemand | null,
+  otherOperators: TenantDemand | null,
   context: SizingContext
-) {
+): ApiServerDemand {
   const {constant, input} = context;
-  const held = heldOf(sizes, others, context);
-  const crds = others
-    ? figure("CRDs, including other operators", "definitions")`${constant("crds")} + ${others.crds}`
+  const cachedMB = estimateCachedObjectHeap(sizes, otherOperators, context);
+  const crds = otherOperators
+    ? figure("CRDs, including other operators", "definitions")`${constant("crds")} + ${otherOperators.crds}`
     : constant("crds");
+
   const memory = (key: "apiServerMemoryGB" | "apiServerRestartMemoryGB", ...heap: Estimate<Value>[]) => {
     const definitions = [constant("api-base-heap"), crds, constant("heap-per-crd")];
     const live = figure("API server live heap", "MB", liveHeap, ...definitions, ...heap);
-    // MB of its program, its live heap with the room the collector leaves, and kB of lists under way
+    // The terms are the binary (MB), the live heap with garbage collection overhead (MB) and in-flight LISTs (kB).
     return figureOf(key)`
       ({base memory}${constant("api-program")} + {RSS-to-heap ratio}${constant("heap-factor")} × {live heap}${live}
       + {LIST memory per machine}${constant("list-memory-per-machine")} × {machines}${load.machines} / 1000) / 1000`;
   };
+
   const quantity = {label: "API server CPU time to create all machines", unit: "s"};
   return {
-    apiServerMemoryGB: memory("apiServerMemoryGB", held, historyOf(writes, context)),
-    apiServerRestartMemoryGB: memory("apiServerRestartMemoryGB", held),
+    apiServerMemoryGB: memory("apiServerMemoryGB", cachedMB, estimateWatchHistoryHeap(writes, context)),
+    apiServerRestartMemoryGB: memory("apiServerRestartMemoryGB", cachedMB),
     apiServerCores: figureOf("apiServerCores")`
       {idle cores}${constant("api-base-cores")}
       + {cores per 1,000 objects}${constant("api-cores-per-1000-objects")} × {objects}${objects} / 1000
@@ -331,10 +456,13 @@ function apiServerOf(
   };
 }
 
-/** Custom resources are held decoded, once for each version they are served in; others nearly as they are stored. */
+/**
+ * Computes the heap (MB) of cached objects. Custom resources are decoded once per served version; built-in objects
+ * once.
+ */
 export const decodedObjects = variadicFormula(
-  (versions, each, custom, other, native, tenants) =>
-    `${each} × ${tenants === undefined ? `${versions} × ${custom}` : `(${versions} × ${custom} + ${tenants})`} + ${other} × ${native}`,
+  (versions, kBPerUnit, custom, other, native, tenants) =>
+    `${kBPerUnit} × ${tenants === undefined ? `${versions} × ${custom}` : `(${versions} × ${custom} + ${tenants})`} + ${other} × ${native}`,
   [
     "served versions",
     "heap per custom resource byte",
@@ -345,22 +473,23 @@ export const decodedObjects = variadicFormula(
   ]
 );
 
-function heldOf(
+function estimateCachedObjectHeap(
   {clusterApiMB, nativeMB}: StoredSizes,
-  others: TenantDemand | null,
+  otherOperators: TenantDemand | null,
   context: SizingContext
 ): Estimate<Value> {
   const {constant} = context;
   const custom = [servedVersions(context), constant("heap-per-custom-byte"), clusterApiMB];
-  const native = [constant("heap-per-native-byte"), nativeMB, ...(others ? [others.customMB] : [])];
+  const native = [constant("heap-per-native-byte"), nativeMB, ...(otherOperators ? [otherOperators.customMB] : [])];
   const decoded = figure("Decoded objects", "MB", decodedObjects, ...custom, ...native);
-  if (!others) return decoded;
+  if (!otherOperators) return decoded;
+
   const watches = figure("Watch memory for other operators", "MB")`
-    (${others.watchers} × ${constant("memory-per-watcher")}) / 1000`;
+    (${otherOperators.watchers} × ${constant("memory-per-watcher")}) / 1000`;
   return figure("Decoded objects and watches", "MB")`${decoded} + ${watches}`;
 }
 
-/** Of the writes of a wave those that are kept: of a small one a share, of a long one those of some seconds. */
+/** Counts the retained writes of a burst: a share of all writes, capped at those made within the retention period. */
 const storedWrites = formula(
   "min([{retained share} × ]{writes}, {writes/s} × {retention in seconds})",
   "writes",
@@ -369,19 +498,19 @@ const storedWrites = formula(
   "retained share"
 );
 
-function historyOf(writes: Estimate<Value>, context: SizingContext): Estimate<Value> {
+function estimateWatchHistoryHeap(writes: Estimate<Value>, context: SizingContext): Estimate<Value> {
   const {constant} = context;
   const terms = [writes, constant("burst-writes"), constant("history-seconds"), constant("history-share")];
-  const kept = figure("Writes in the watch cache history", "writes", storedWrites, ...terms);
+  const retainedWrites = figure("Writes in the watch cache history", "writes", storedWrites, ...terms);
   return figure("Decoded watch cache history", "MB")`
-    {retained writes}${kept} × {kB per write}${constant("written-object")} × {served versions}${servedVersions(context)}
+    {retained writes}${retainedWrites} × {kB per write}${constant("written-object")} × {served versions}${servedVersions(context)}
     × {heap per custom resource byte}${constant("heap-per-custom-byte")} / 1000`;
 }
 
 function servedVersions({scenario: {capiVersion}, catalog}: SizingContext): Value {
   const row = catalog.capiVersions.find(({component, version}) => component === "capi" && version === capiVersion);
-  if (!row) throw new Error(`${VERSIONS}: ${capiVersion} is missing`);
-  return fromTable(VERSIONS, row, "servedVersions");
+  if (!row) throw new Error(`${CAPI_VERSIONS_FILE}: ${capiVersion} is missing`);
+  return fromTable(CAPI_VERSIONS_FILE, row, "servedVersions");
 }
 
 export const samplesTB = formula(
@@ -389,8 +518,8 @@ export const samplesTB = formula(
 );
 
 /**
- * A downsampled sample holds several aggregates, and comes every 5 minutes and every hour; it never takes more than the
- * raw ones. Source: Thanos, issue 813.
+ * Computes the storage of all Thanos resolutions as a multiple of the raw samples. The 5-minute and 1-hour resolutions
+ * store several aggregates per sample, but neither exceeds the raw data. Source: Thanos, issue 813.
  */
 export const withDownsampled = formula(
   "1 + min(1, {resolutions} − 1) × min(1, {aggregates} × {scrape interval in seconds} / 300) + max(0, {resolutions} − 2) × min(1, {aggregates} × {scrape interval in seconds} / 3600)",
@@ -399,23 +528,30 @@ export const withDownsampled = formula(
   "resolutions"
 );
 
-/** Source: Prometheus documentation, storage. */
+/**
+ * Computes the disk space (GB) that Prometheus needs for its retention period. Source: Prometheus documentation,
+ * storage.
+ */
 export const samplesGB = formula(
   "{series} / {scrape interval in seconds} × {days} × 86,400 × {bytes per sample} / 10^9"
 );
 
-/** Prometheus also keeps series that ended in the last hours: several for each active one where pods come and go. */
+/**
+ * Computes the memory (GB) for a number of series. The churn factor covers recently ended series that are still in
+ * memory.
+ */
 export const memoryForSeries = formula(
   "{base memory in MB} / 1000 + {kB per series} × {series}[ × {churn factor}] / 10^6"
 );
 
-function metricsOf(load: ClusterLoad, nodes: Value, context: SizingContext) {
+function estimateMonitoringDemand(load: ClusterLoad, nodes: Value, context: SizingContext): MonitoringDemand {
   const {constant, input} = context;
   const capiSeries = certain(countIn(demandFigures.capiSeries, context.counts.series, load));
-  const series = seriesOf(load, nodes, capiSeries, context);
+  const series = estimateTotalSeries(load, nodes, capiSeries, context);
   const stateMetrics = [constant("state-metrics-memory"), constant("state-metrics-memory-per-series"), capiSeries];
   const prometheus = [constant("prometheus-memory"), constant("prometheus-memory-per-series"), series];
-  const kept = [series, input("scrapeSeconds"), input("prometheusRetentionDays"), constant("bytes-per-sample")];
+  const diskOperands = [series, input("scrapeSeconds"), input("prometheusRetentionDays"), constant("bytes-per-sample")];
+
   return {
     capiSeries,
     series,
@@ -423,11 +559,14 @@ function metricsOf(load: ClusterLoad, nodes: Value, context: SizingContext) {
     prometheusMemoryGB: figureOf("prometheusMemoryGB", memoryForSeries, ...prometheus, input("seriesChurn")),
     prometheusCores: figureOf("prometheusCores")`
       {cores per million series}${constant("prometheus-cores-per-million-series")} × {series}${series} / 1,000,000`,
-    prometheusDiskGB: figureOf("prometheusDiskGB", samplesGB, ...kept)
+    prometheusDiskGB: figureOf("prometheusDiskGB", samplesGB, ...diskOperands)
   };
 }
 
-function objectStorageOf(series: Estimate<Value>, {constant, rule, input}: SizingContext) {
+function estimateLongTermMetrics(
+  series: Estimate<Value>,
+  {constant, rule, input}: SizingContext
+): LongTermMetricsDemand {
   const scrape = input("scrapeSeconds");
   const bytes = constant("bytes-per-sample");
   const aggregates = [constant("downsampled-aggregates"), scrape, input("resolutions")];
@@ -440,22 +579,24 @@ function objectStorageOf(series: Estimate<Value>, {constant, rule, input}: Sizin
   const days = figure("Days of samples in object storage", "days")`
     {retention}${input("objectRetentionDays")} + {deletion delay}${constant("object-days-beyond")}`;
   const stored = [series, scrape, days, bytes, resolutions, rule("prometheus-replicas")];
+
   return {
     objectStorageTB: figureOf("objectStorageTB", samplesTB, ...stored),
-    // two blocks of its largest span, and a floor
+    // The compactor needs disk for two blocks of its longest time span.
     compactorDiskGB: figureOf("compactorDiskGB")`
       max({minimum}${rule("compactor-disk-floor")}, 2 × {series}${series} / {scrape interval in seconds}${scrape}
       × {days}${rule("compactor-days")} × 86,400 × {bytes per sample}${bytes} / 10^9)`
   };
 }
 
+/** Returns the series counts scraped within a management cluster: Cluster API objects, its components and its nodes. */
 export function scrapedSeries(capiSeries: Estimate<Value>, nodes: Value, {constant}: SizingContext): Operand[] {
-  const ofNodes = figure("Series from management nodes", "series")`
+  const nodeSeries = figure("Series from management nodes", "series")`
     ${constant("series-per-management-node")} × ${nodes}`;
-  return [capiSeries, constant("own-series"), ofNodes];
+  return [capiSeries, constant("own-series"), nodeSeries];
 }
 
-function seriesOf(
+function estimateTotalSeries(
   load: ClusterLoad,
   nodes: Value,
   capiSeries: Estimate<Value>,
@@ -466,44 +607,49 @@ function seriesOf(
   return figureOf("series", sum, ...terms);
 }
 
-/** What workload clusters send to whoever collects their metrics. */
+/** Estimates the total series that a management cluster's workload clusters send when metrics are centralized. */
 export function sentSeries(load: ClusterLoad, context: SizingContext): Operand {
-  if (context.scenario.seriesPerCluster === "auto") return seriesOfClusters(load, context);
+  if (context.scenario.seriesPerCluster === "auto") return estimateSeriesFromClusterSize(load, context);
   return figure("Series from workload clusters", "series")`${context.input("seriesPerCluster")} × ${load.clusters}`;
 }
 
-const ACM = "upstream/acm-observability.csv";
+const ACM_OBSERVABILITY_FILE = "upstream/acm-observability.csv";
 
 /**
- * What Red Hat's filter lets through of clusters with so many machines, pods and cores. A cluster of one node and one of
- * six are published; those between them lie on the line. Its control plane counts as one machine without pods, so that
- * the same machines never send less when they are spread over more clusters.
+ * Estimates workload cluster series from Red Hat's figures for filtered metrics, interpolating between the published
+ * one-node and six-node clusters. Each control plane counts as one machine without pods, so that spreading the same
+ * machines over more clusters never lowers the result.
  */
-function seriesOfClusters(load: ClusterLoad, context: SizingContext): Operand {
+function estimateSeriesFromClusterSize(load: ClusterLoad, context: SizingContext): Operand {
   const {scenario, catalog, constant} = context;
   const {clusters, workers, controlPlaneMachines} = load;
-  const row = (id: string) => fromTable(ACM, rowById(catalog.acmObservability, id, ACM), "value");
+  const row = (id: string) =>
+    fromTable(ACM_OBSERVABILITY_FILE, rowById(catalog.acmObservability, id, ACM_OBSERVABILITY_FILE), "value");
+
   const machines = figure("Machines in workload clusters", "machines")`${workers} + ${controlPlaneMachines}`;
   const nodes = figure("Nodes in Red Hat's reference cluster", "nodes")`
     ${row("base-control-plane-nodes")} + ${row("base-workers")}`;
-  const small = figure("Series from machines up to the reference cluster size", "series")`
+  const baseSeries = figure("Series from machines up to the reference cluster size", "series")`
     {single-node cluster series}${row("series-single-node")} × {clusters}${clusters}
     + ({reference cluster series}${row("series-base")} − {single-node cluster series}) / ({reference nodes}${nodes} − 1)
     × min({machines}${machines} − {clusters}, ({reference nodes} − 1) × {clusters})`;
-  const larger = figure("Series from additional machines", "series")`
+  const additionalSeries = figure("Series from additional machines", "series")`
     max(0, {machines}${machines} − {reference nodes}${nodes} × {clusters}${clusters})
     × ({series per worker}${row("series-per-worker")}
     + {vCPU per worker}${workerVcpu(context)} × {series per vCPU}${row("series-per-vcpu")})`;
   const pods = figure("Series from pods", "series")`
     ({machines}${machines} − {clusters}${clusters})
     × {pods per machine}${constant("pods-per-node")} × {series per pod}${row("series-per-pod")}`;
-  const filtered = figure("Series from workload clusters", "series", sum, small, larger, pods);
+
+  const filtered = figure("Series from workload clusters", "series", sum, baseSeries, additionalSeries, pods);
   if (scenario.metricsFilter === "filtered") return filtered;
   return figure("Series from workload clusters (unfiltered)", "series")`
     {filtered series}${filtered} × {unfiltered-to-filtered ratio}${constant("unfiltered-series")}`;
 }
 
-/** What each workload cluster of a fleet sends, as set or as its size has it, were its metrics collected. */
+/**
+ * Returns the average series per workload cluster if metrics were centralized: the scenario's value, or an estimate.
+ */
 export function seriesPerCluster(scenario: Scenario, catalog: Catalog): number {
   const {likely} = evaluateAsNumbers(() => {
     const context = createSizingContext(scenario, catalog);

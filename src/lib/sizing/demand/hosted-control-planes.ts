@@ -1,3 +1,6 @@
+// Sizes the workers that run hosted control planes, which are workload control planes that run as pods on the
+// management cluster.
+
 import type {HostedRow} from "../../catalog/demand-schemas.js";
 import {factsOf} from "../../catalog/vocabulary.js";
 import {largest, productOf, smallest, sumOfProducts} from "../../engine/common-formulas.js";
@@ -7,9 +10,11 @@ import {figure, fromScenario, fromTable, numberOf, type Value} from "../../engin
 import {type BillLineSpec, withTotals} from "../../model/bill.js";
 import {clustersOfClasses, type PartLoad, type SizingContext} from "../base/context.js";
 
-const HOSTED = "demand/hosted-control-planes.csv";
+const HOSTED_CONTROL_PLANES_FILE = "demand/hosted-control-planes.csv";
 
-/** Clusters whose control planes run as pods on their management cluster; null where there are none. */
+/**
+ * Counts the workload clusters whose control planes run as pods on their management cluster. Returns null if none do.
+ */
 export function hostedClusters({clusters}: Pick<PartLoad, "clusters">, context: SizingContext): Value | null {
   const {scenario} = context;
   const {classes, hostedControlPlanes, controlPlaneMachines} = scenario;
@@ -30,23 +35,27 @@ const labels = {
   nodeVolumes: ["Attachable volumes per node", "volumes"]
 } as const;
 
+/**
+ * Returns one hosted control plane's pods, cores or other resource: the scenario's value, or else the published one.
+ */
 export function eachOf(figure: Exclude<keyof typeof labels, "nodeVolumes">, context: SizingContext): Value {
-  return ownFigure(figure, context) ?? fromTable(HOSTED, flavourOf(context), figure);
+  return getEnteredValue(figure, context) ?? fromTable(HOSTED_CONTROL_PLANES_FILE, flavourOf(context), figure);
 }
 
-function ownFigure(figure: keyof typeof labels, {scenario}: SizingContext): Value | undefined {
-  const own = scenario.hostedFigures[figure];
+function getEnteredValue(figure: keyof typeof labels, {scenario}: SizingContext): Value | undefined {
+  const entered = scenario.hostedFigures[figure];
   const [label, unit] = labels[figure];
-  return own === undefined ? undefined : fromScenario("hostedFigures", label, unit, own);
+  return entered === undefined ? undefined : fromScenario("hostedFigures", label, unit, entered);
 }
 
-function sizesOf({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): readonly HostedRow[] {
-  return catalog.hostedFlavours.filter(({flavour}) => flavour === scenario.hostedControlPlanes);
+function listHostedSizes({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): readonly HostedRow[] {
+  return catalog.hostedFlavours.filter(({flavour: flavor}) => flavor === scenario.hostedControlPlanes);
 }
 
+/** Returns the catalog row for the smallest size of the scenario's hosted control plane implementation. */
 export function flavourOf(context: Pick<SizingContext, "scenario" | "catalog">): HostedRow {
-  const [first] = sizesOf(context);
-  if (!first) throw new Error(`${HOSTED}: no row for ${context.scenario.hostedControlPlanes}`);
+  const [first] = listHostedSizes(context);
+  if (!first) throw new Error(`${HOSTED_CONTROL_PLANES_FILE}: no row for ${context.scenario.hostedControlPlanes}`);
   return first;
 }
 
@@ -56,12 +65,15 @@ const hostedColumns = {
 } as const;
 
 /**
- * What control planes ask for that come in sizes by the workers of their cluster. Behind clusters, workers and the smallest
- * size follow for each larger one its size, what a cluster asks for that has just passed the size before, and the workers
- * that this one ends with. Between two sizes it grows with the workers: a fleet of such an average has clusters of both,
- * and never asks for less when the same workers are spread over more clusters.
+ * Computes the total requests of hosted control planes whose size depends on their cluster's worker count.
+ *
+ * The operands are the clusters, the workers and the smallest size's request. Each larger size adds three more: its
+ * request, the request of a cluster just above the previous size, and the previous size's maximum worker count.
+ *
+ * Between two sizes, the result grows with the workers, because a fleet with that average has clusters of both sizes.
+ * Spreading the same workers over more clusters therefore never lowers it.
  */
-const inSizes = variadicFormula((clusters = "", workers = "", first = "", ...larger) => {
+const tieredRequestsFormula = variadicFormula((clusters = "", workers = "", first = "", ...larger) => {
   const inSize = (size = "", passed = "", bound = "") =>
     `min(${clusters} × ${size}, ${workers} × ${passed} / ${bound})`;
   const others = inGroups(3, larger, inSize);
@@ -70,136 +82,197 @@ const inSizes = variadicFormula((clusters = "", workers = "", first = "", ...lar
 
 type Request = keyof typeof hostedColumns;
 
-function requestsOf(
-  what: Request,
+function sumRequests(
+  requestKey: Request,
   bound: Bound,
   hosted: Value,
   {clusters, machines}: PartLoad,
   context: SizingContext
 ) {
   const {scenario} = context;
-  const [, unit] = labels[what];
-  const label = `Hosted control plane ${what === "cores" ? "CPU" : "memory"} requests`;
-  const own = ownFigure(what, context);
-  if (own !== undefined) return figure(label, unit, productOf, hosted, own);
-  const cell = (row: HostedRow) => fromTable(HOSTED, row, hostedColumns[what][bound]);
+  const [, unit] = labels[requestKey];
+  const label = `Hosted control plane ${requestKey === "cores" ? "CPU" : "memory"} requests`;
+  const entered = getEnteredValue(requestKey, context);
+  if (entered !== undefined) return figure(label, unit, productOf, hosted, entered);
+
+  const cell = (row: HostedRow) => fromTable(HOSTED_CONTROL_PLANES_FILE, row, hostedColumns[requestKey][bound]);
   if (scenario.classes.length) {
-    const total = (of: string, number: number) => fromScenario("classes", `Clusters in ${of}`, "clusters", number);
-    const without = scenario.classes.filter(({controlPlaneMachines}) => controlPlaneMachines === 0);
-    const terms = without.flatMap((row) => [
+    const total = (description: string, number: number) =>
+      fromScenario("classes", `Clusters in ${description}`, "clusters", number);
+    const hostedProfiles = scenario.classes.filter(({controlPlaneMachines}) => controlPlaneMachines === 0);
+    const terms = hostedProfiles.flatMap((row) => [
       total(`profile ${row.name}`, row.clusters),
-      cell(sizeFor(row.workers, context))
+      cell(findSizeForWorkers(row.workers, context))
     ]);
     const inFleet = figure(label, unit, sumOfProducts, ...terms);
     return figure(`${label} in this management cluster`, unit)`
       {clusters}${clusters} / {fleet clusters}${total("all cluster profiles", scenario.clusters)}
       × {fleet requests}${inFleet}`;
   }
-  const sizes = sizesOf(context);
+
+  const sizes = listHostedSizes(context);
   const larger = sizes.slice(1).flatMap((row, index) => {
-    const before = sizes[index] as HostedRow;
-    return [cell(row), cell(bound === "high" ? row : before), fromTable(HOSTED, before, "workersTo")];
+    const previous = sizes[index] as HostedRow;
+    return [
+      cell(row),
+      cell(bound === "high" ? row : previous),
+      fromTable(HOSTED_CONTROL_PLANES_FILE, previous, "workersTo")
+    ];
   });
-  return figure(label, unit, inSizes, hosted, machines, cell(flavourOf(context)), ...larger);
+  return figure(label, unit, tieredRequestsFormula, hosted, machines, cell(flavourOf(context)), ...larger);
 }
 
-function sizeFor(workers: number, context: Pick<SizingContext, "scenario" | "catalog">): HostedRow {
-  return sizesOf(context).find(({workersTo}) => workersTo === null || workers <= workersTo) ?? flavourOf(context);
+function findSizeForWorkers(workers: number, context: Pick<SizingContext, "scenario" | "catalog">): HostedRow {
+  return (
+    listHostedSizes(context).find(({workersTo}) => workersTo === null || workers <= workersTo) ?? flavourOf(context)
+  );
 }
 
 /**
- * The size by its maker where all clusters have the average number of workers, if the plan, which takes them for a mix
- * of two sizes, has markedly less.
+ * Returns the vendor's control plane size for a cluster with the average worker count, if the plan provides much less
+ * by assuming a mix of two sizes. Otherwise returns `undefined`.
  */
 export function sizeIfAlike(context: Pick<SizingContext, "scenario" | "catalog">): HostedRow | undefined {
   const {clusters, machines, classes, hostedFigures} = context.scenario;
   const workers = machines / clusters;
-  const size = sizeFor(workers, context);
-  const before = sizesOf(context)[sizesOf(context).indexOf(size) - 1];
-  if (classes.length || hostedFigures.cores !== undefined || !before?.workersTo) return undefined;
-  // nodes are filled to 80 % and carry what lies within the rest
-  return (before.cores * workers) / before.workersTo < 0.8 * size.cores ? size : undefined;
+  const size = findSizeForWorkers(workers, context);
+  const previous = listHostedSizes(context)[listHostedSizes(context).indexOf(size) - 1];
+  if (classes.length || hostedFigures.cores !== undefined || !previous?.workersTo) return undefined;
+
+  // Nodes are filled to only 80%, so they absorb a smaller difference.
+  return (previous.cores * workers) / previous.workersTo < 0.8 * size.cores ? size : undefined;
 }
 
-/** A node, and the volumes that it attaches where that is known. It is no larger than their control planes fill. */
-function nodeOf(context: SizingContext) {
+/** Sizes a hosted control plane worker. If its volume limit caps the control planes, it shrinks to what they need. */
+function sizeHostedNode(context: SizingContext) {
   const {rule, catalog, scenario} = context;
   const row = catalog.rolloutConstants.find(({id}) => id === `node-volumes-${scenario.provider}`);
-  const volumes = ownFigure("nodeVolumes", context) ?? (row && fromTable("rollout/constants.csv", row, "likely"));
-  const each = eachOf("volumes", context);
+  const volumes = getEnteredValue("nodeVolumes", context) ?? (row && fromTable("rollout/constants.csv", row, "likely"));
+  const volumesPerControlPlane = eachOf("volumes", context);
   const node = {vcpu: rule("hosted-node-vcpu"), memoryGiB: rule("hosted-node-memory"), pods: rule("hosted-node-pods")};
+
   const byPods = figure("Control planes per node, limited by pods", "")`
     ${node.pods} / max(1, ${eachOf("pods", context)})`;
-  if (volumes === undefined || !numberOf(each)) return {...node, volumes, controlPlanes: byPods};
-  const byVolumes = figure("Control planes per node, limited by volumes", "")`max(1, ${volumes}) / ${each}`;
-  const fitted = (what: Request, least: string, usual: Value) => figure("Node size", labels[what][1])`
-    min({standard size}${usual}, max({minimum size}${rule(least)}, ceil({control planes}${byVolumes}
-    × {request per control plane}${eachOf(what, context)} / ({target utilization}${rule("hosted-node-use")}%))))`;
+  if (volumes === undefined || !numberOf(volumesPerControlPlane)) return {...node, volumes, controlPlanes: byPods};
+
+  const byVolumes = figure(
+    "Control planes per node, limited by volumes",
+    ""
+  )`max(1, ${volumes}) / ${volumesPerControlPlane}`;
+  const shrinkToFit = (requestKey: Request, minRuleId: string, standardSize: Value) => figure(
+    "Node size",
+    labels[requestKey][1]
+  )`
+    min({standard size}${standardSize}, max({minimum size}${rule(minRuleId)}, ceil({control planes}${byVolumes}
+    × {request per control plane}${eachOf(requestKey, context)} / ({target utilization}${rule("hosted-node-use")}%))))`;
   const controlPlanes = figure("Control planes per node", "", smallest, byPods, byVolumes);
-  if (row && row.low < row.likely) return {...node, volumes, controlPlanes}; // smaller nodes attach fewer
-  const vcpu = fitted("cores", "node-vcpu-floor", node.vcpu);
-  return {...node, volumes, controlPlanes, vcpu, memoryGiB: fitted("memoryGiB", "node-memory-floor", node.memoryGiB)};
+  if (row && row.low < row.likely) return {...node, volumes, controlPlanes}; // Smaller nodes would attach fewer volumes.
+
+  const vcpu = shrinkToFit("cores", "node-vcpu-floor", node.vcpu);
+  return {
+    ...node,
+    volumes,
+    controlPlanes,
+    vcpu,
+    memoryGiB: shrinkToFit("memoryGiB", "node-memory-floor", node.memoryGiB)
+  };
 }
 
-/** While versions change, new pods start before the old ones end: in the room that is kept free, where that is enough. */
-const nodesFilled = formula("{total} / (max(1, {node capacity})[ × min({target utilization}%, 1 / (1 + {surge}))])");
+/**
+ * Counts the nodes that a load fills. During upgrades, surge pods use the headroom and add nodes only if they exceed
+ * it.
+ */
+const nodeCountFormula = formula(
+  "{total} / (max(1, {node capacity})[ × min({target utilization}%, 1 / (1 + {surge}))])"
+);
 
-export const hostedPods = (clusters: Value, context: SizingContext) =>
+export const hostedPods = (clusters: Value, context: SizingContext): Value =>
   figure("Hosted control plane pods", "pods", productOf, clusters, eachOf("pods", context));
 
-/** What hosted control planes take of their nodes, pods first, and how many nodes each of that fills. */
-export function hostedLoads(load: PartLoad, context: SizingContext, bound: Bound = "plan", areAllUpgraded = false) {
+/** The hosted control planes' total usage of one node resource, and the number of nodes that it requires. */
+export interface HostedResourceLoad {
+  readonly of: "pods" | "vcpu" | "memoryGiB" | "volumes" | "routers";
+  readonly name: string;
+  readonly used: Value;
+  /** The required node count, before rounding up. */
+  readonly nodes: Value;
+}
+
+/** Returns the hosted control planes' usage of each node resource, pods first. The list is empty if none are hosted. */
+export function hostedLoads(
+  load: PartLoad,
+  context: SizingContext,
+  bound: Bound = "plan",
+  areAllUpgraded = false
+): HostedResourceLoad[] {
   const clusters = hostedClusters(load, context);
   if (clusters === null) return [];
-  const [{rule, scenario}, node] = [context, nodeOf(context)];
-  const cell = (column: "surgePercent" | "atOnce" | "routers") => fromTable(HOSTED, flavourOf(context), column);
-  const twice = figure("Pod surge during upgrades", "ratio")`
+
+  const {rule, scenario} = context;
+  const node = sizeHostedNode(context);
+  const cell = (column: "surgePercent" | "atOnce" | "routers") =>
+    fromTable(HOSTED_CONTROL_PLANES_FILE, flavourOf(context), column);
+  const surge = figure("Pod surge during upgrades", "ratio")`
     {surge per control plane}${cell("surgePercent")}%
     × min(1, {concurrent upgrades}${areAllUpgraded ? clusters : cell("atOnce")} / max(1, {control planes}${clusters}))`;
-  const asked = (what: Request) => requestsOf(what, bound, clusters, load, context);
+  const getRequests = (requestKey: Request) => sumRequests(requestKey, bound, clusters, load, context);
   const volumes = figure("Hosted control plane volumes", "volumes")`${clusters} × ${eachOf("volumes", context)}`;
   const routers = figure("Hosted control plane routers", "pods", productOf, clusters, cell("routers"));
-  const [use, everyPod] = [
-    rule("hosted-node-use"),
-    fromScenario("hostedControlPlanes", "Usable share of the pod limit", "%", 100)
-  ];
-  const hasInterfaces = factsOf(scenario.provider).routersNeedInterfaces; // elsewhere pods share those of their node
-  const all = [
-    ["pods", "pods", hostedPods(clusters, context), node.pods, everyPod, twice],
-    ["vcpu", "cores", asked("cores"), node.vcpu, use, twice],
-    ["memoryGiB", "memory", asked("memoryGiB"), node.memoryGiB, use, twice],
+  const targetUtilization = rule("hosted-node-use");
+  const podUtilization = fromScenario("hostedControlPlanes", "Usable share of the pod limit", "%", 100);
+  // With other providers, router pods share their node's network interfaces.
+  const hasInterfaces = factsOf(scenario.provider).routersNeedInterfaces;
+
+  const resources = [
+    ["pods", "pods", hostedPods(clusters, context), node.pods, podUtilization, surge],
+    ["vcpu", "cores", getRequests("cores"), node.vcpu, targetUtilization, surge],
+    ["memoryGiB", "memory", getRequests("memoryGiB"), node.memoryGiB, targetUtilization, surge],
     ["volumes", "volumes", volumes, node.volumes],
     ["routers", "routers", routers, hasInterfaces && rule("hosted-node-interfaces")]
   ] as const;
-  return all.flatMap(([of, name, used, size, ...shares]) => {
+  return resources.flatMap(([resource, name, used, size, ...shares]) => {
     if (size === undefined) return [];
-    return {of, name, used, nodes: figure(`Nodes required for ${name}`, "nodes", nodesFilled, used, size, ...shares)};
+    const nodes = figure(`Nodes required for ${name}`, "nodes", nodeCountFormula, used, size, ...shares);
+    return {of: resource, name, used, nodes};
   });
 }
 
 const component = "Hosted control plane workers";
 
-/** One node is to spare. Source: OKD, hosted control planes. */
-export function hostedNodes(loads: ReturnType<typeof hostedLoads>): Value {
-  const filled = figure("Nodes required for hosted control planes", "nodes", largest, ...loads.map(({nodes}) => nodes));
-  return figure(`${component}: nodes`, "nodes")`ceil({required nodes}${filled}) + 1`;
+/** Returns the workers that the scarcest resource requires, plus one spare. Source: OKD, hosted control planes. */
+export function hostedNodes(loads: readonly HostedResourceLoad[]): Value {
+  const fractionalNodes = figure(
+    "Nodes required for hosted control planes",
+    "nodes",
+    largest,
+    ...loads.map(({nodes}) => nodes)
+  );
+  return figure(`${component}: nodes`, "nodes")`ceil({required nodes}${fractionalNodes}) + 1`;
 }
 
+/** Returns the BOM line for the workers that run hosted control planes, or null if none are hosted. */
 export function hostedRow(load: PartLoad, context: SizingContext): BillLineSpec | null {
   if (hostedClusters(load, context) === null) return null;
   const nodes = eachBound((bound) => hostedNodes(hostedLoads(load, context, bound)));
-  const {vcpu, memoryGiB, controlPlanes} = nodeOf(context);
+  const {vcpu, memoryGiB, controlPlanes} = sizeHostedNode(context);
   const disk = figure(`${component}: disk per node`, "GB")`{minimum disk}${context.rule("node-storage-floor")}
     + ceil({control planes}${controlPlanes} × {disk per control plane}${eachOf("storageGB", context)})`;
+
   const sizes = {nodes, vcpu: fixedRange(vcpu), memoryGiB: fixedRange(memoryGiB), storageGB: fixedRange(disk)};
-  const what = {role: "hosted-control-planes", component, hostsEtcd: false, storageClass: "SSD"} as const;
-  return withTotals({...what, basis: "demand", source: flavourOf(context).source}, sizes, nodes);
+  const identity = {role: "hosted-control-planes", component, hostsEtcd: false, storageClass: "SSD"} as const;
+  return withTotals({...identity, basis: "demand", source: flavourOf(context).source}, sizes, nodes);
 }
 
-export function hostedObjects(clusters: Value, context: SizingContext) {
+/** The number and total size of the Kubernetes objects that hosted control planes add to a management cluster. */
+export interface HostedControlPlaneObjects {
+  readonly objects: Value;
+  readonly megabytes: Value;
+}
+
+export function hostedObjects(clusters: Value, context: SizingContext): HostedControlPlaneObjects {
   const objects = figure("Hosted control plane objects", "objects")`
     {pods}${hostedPods(clusters, context)} × {objects per pod}${context.rule("hosted-objects-per-pod")}`;
   const megabytes = figure("Size of hosted control plane objects", "MB")`
-    (${objects} × ${fromTable(HOSTED, flavourOf(context), "objectKB")}) / 1000`;
+    (${objects} × ${fromTable(HOSTED_CONTROL_PLANES_FILE, flavourOf(context), "objectKB")}) / 1000`;
   return {objects, megabytes};
 }

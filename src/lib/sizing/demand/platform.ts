@@ -1,3 +1,6 @@
+// Resolves the platform that runs on the management clusters, and estimates the requests of its components and the
+// objects that other operators store.
+
 import type {TenantRow} from "../../catalog/demand-schemas.js";
 import type {ComponentRow, PlatformRow, WatcherRow} from "../../catalog/platform-schemas.js";
 import {componentIds, factsOf, type PlatformId, platformIds, tenantIds} from "../../catalog/vocabulary.js";
@@ -13,30 +16,47 @@ import {amountBy, amountUnits, amountWords, mapResources, type Resources} from "
 import {hostedClusters, hostedObjects, hostedPods} from "./hosted-control-planes.js";
 
 export const PLATFORMS = "platform/platforms.csv";
-const COMPONENTS = "platform/components.csv";
+const COMPONENTS_FILE = "platform/components.csv";
 
 export const defaultWorkerSize = ({rule}: SizingContext): Resources => ({
   vcpu: rule("worker-vcpu"),
   memoryGiB: rule("worker-memory")
 });
 
-/** A component of the platform, and how many there are of it; undefined for one. */
+/** A platform component that is installed on the management clusters. */
 export interface Component {
   readonly row: ComponentRow;
+  /** The number of instances, or `undefined` for a single one. */
   readonly count: Value | undefined;
+  /** The component's pods whose memory grows with the objects that they watch. */
   readonly watchers: readonly WatcherRow[];
 }
 
-export type Platform = ReturnType<typeof withComponents>;
-
-/** What the scenario's choice leads to: the provider's own platform, in the edition that is set, or else a GitOps hub. */
-export function platformIdOf({platform, provider, edition}: Scenario): PlatformId {
-  if (platform !== "auto") return platform;
-  const own = factsOf(provider).platform ?? "argo-cd";
-  return platformIds.find((id) => id === `${own}-${edition}`) ?? (own as PlatformId);
+/** A platform with the components that the scenario enables, and the requests that do not depend on the fleet. */
+export interface Platform {
+  readonly row: PlatformRow;
+  /** The components that run once per management cluster, except Prometheus. */
+  readonly components: readonly Component[];
+  /** The platform's own Prometheus, if it has one. Its size also depends on the estimated demand. */
+  readonly prometheus: Component | undefined;
+  /** The components that run on every node. */
+  readonly onNodes: readonly Component[];
+  /** The total requests of the components that do not grow with the fleet. */
+  readonly fixed: Resources;
+  /** The total requests, per node, of the components that run on every node. */
+  readonly eachNode: Resources;
+  /** The total size of the components' persistent volumes. */
+  readonly storageGB: Value;
 }
 
-export const resolvePlatform = memoize(withComponents, ({scenario, catalog}) => [
+/** Returns the scenario's platform. "auto" resolves to the provider's platform in the chosen edition, or to Argo CD. */
+export function platformIdOf({platform, provider, edition}: Scenario): PlatformId {
+  if (platform !== "auto") return platform;
+  const entered = factsOf(provider).platform ?? "argo-cd";
+  return platformIds.find((id) => id === `${entered}-${edition}`) ?? (entered as PlatformId);
+}
+
+export const resolvePlatform = memoize(buildPlatform, ({scenario, catalog}) => [
   currentEvaluator(),
   catalog,
   platformIdOf(scenario),
@@ -44,194 +64,241 @@ export const resolvePlatform = memoize(withComponents, ({scenario, catalog}) => 
   scenario.tenants
 ]);
 
-/** Where the maker says how large its platform is, what it brings is in that figure. */
-function componentsOf({components, tenants}: Scenario, {sizedBy, components: own}: PlatformRow) {
+/** Lists the enabled components. Built-in ones are omitted if the platform's overall size already includes them. */
+function listEnabledComponentIds({components, tenants}: Scenario, {sizedBy, components: builtInIds}: PlatformRow) {
   const isSummed = sizedBy === "requests";
   return componentIds.filter((id) => {
-    const isOwn = own?.includes(id) ?? false;
+    const isBuiltIn = builtInIds?.includes(id) ?? false;
     const chosen = components[id];
     if (chosen !== undefined) return chosen > 0;
-    return isOwn ? isSummed || id === "kubelet" : (tenants[id] ?? 0) > 0;
+    return isBuiltIn ? isSummed || id === "kubelet" : (tenants[id] ?? 0) > 0;
   });
 }
 
-function withComponents({scenario, catalog}: SizingContext) {
+function buildPlatform({scenario, catalog}: SizingContext): Platform {
   const row = rowById(catalog.platforms, platformIdOf(scenario), PLATFORMS);
-  const all = componentsOf(scenario, row).map((one) => ({
-    row: rowById(catalog.components, one, COMPONENTS),
-    count: countOf(one, scenario.components[one]),
-    watchers: catalog.watchers.filter(({components}) => components.includes(one))
+  const enabled = listEnabledComponentIds(scenario, row).map((componentId) => ({
+    row: rowById(catalog.components, componentId, COMPONENTS_FILE),
+    count: getInstanceCount(componentId, scenario.components[componentId]),
+    watchers: catalog.watchers.filter(({components}) => components.includes(componentId))
   }));
-  const onHub = all.filter(({row}) => row.per === "hub");
+
+  const onHub = enabled.filter(({row}) => row.per === "hub");
   const components = onHub.filter(({row}) => row.standsFor === null);
-  const onNodes = all.filter(({row}) => row.per === "node");
-  const total = (what: string, list: readonly Component[]) => amountBy<Value>(what, sum, ...list.map(ownRequest));
-  const steady = components.filter((one) => !grows(one));
-  const volumes = components.map(({row, count}) => times(count, fromTable(COMPONENTS, row, "storageGB"), row, "GB"));
+  const onNodes = enabled.filter(({row}) => row.per === "node");
+  const total = (label: string, list: readonly Component[]) => amountBy<Value>(label, sum, ...list.map(ownRequest));
+  const steady = components.filter((component) => !growsWithFleet(component));
+  const volumes = components.map(({row, count}) =>
+    multiplyByInstances(count, fromTable(COMPONENTS_FILE, row, "storageGB"), row, "GB")
+  );
+
   return {
     row,
-    /** What runs once on each management cluster, without the Prometheus. */
     components,
-    /** The Prometheus that the platform brings, which the demand sizes as well. */
     prometheus: onHub.find(({row}) => row.standsFor === "prometheus"),
     onNodes,
-    /** What the components ask for that no fleet makes larger, and what those on each node do. */
     fixed: total(`${row.label} fixed requests`, steady),
     eachNode: total("Per-node overhead", onNodes),
     storageGB: figure("Platform volumes", "GB", sum, ...volumes)
   };
 }
 
-function countOf(id: string, count: number | undefined): Value | undefined {
+function getInstanceCount(id: string, count: number | undefined): Value | undefined {
   return count === undefined || count === 1 ? undefined : fromScenario("components", `Instances of ${id}`, "", count);
 }
 
-function grows({row, watchers}: Component): boolean {
+function growsWithFleet({row, watchers}: Component): boolean {
   const {coresPerCluster, coresPerObject, memoryGiBPerCluster, memoryGiBPerObject} = row;
   return coresPerCluster + coresPerObject + memoryGiBPerCluster + memoryGiBPerObject + watchers.length > 0;
 }
 
-const columns = {
+const requestColumns = {
   vcpu: ["cores", "coresPerCluster", "coresPerObject"],
   memoryGiB: ["memoryGiB", "memoryGiBPerCluster", "memoryGiBPerObject"]
 } as const;
 
-function times(count: Value | undefined, each: Value, {label}: ComponentRow, unit: string): Value {
-  return count === undefined ? each : figure(label, unit, product, count, each);
+function multiplyByInstances(count: Value | undefined, perInstance: Value, {label}: ComponentRow, unit: string): Value {
+  return count === undefined ? perInstance : figure(label, unit, product, count, perInstance);
 }
 
+/** Returns the CPU and memory that all instances of a component request before any load is added. */
 export function ownRequest({row, count}: Component): Resources {
-  return mapResources((key) => times(count, fromTable(COMPONENTS, row, columns[key][0]), row, amountUnits[key]));
+  return mapResources((key) =>
+    multiplyByInstances(count, fromTable(COMPONENTS_FILE, row, requestColumns[key][0]), row, amountUnits[key])
+  );
 }
 
 type HubLoad = ClusterLoad & {readonly objects: Estimate<Value>};
 
-const grownBy = formula("{base request} + {request per cluster} × {clusters}[ + {request per object} × {objects}]");
+const growingRequestFormula = formula(
+  "{base request} + {request per cluster} × {clusters}[ + {request per object} × {objects}]"
+);
 
-export function requestOf(one: Component, load: HubLoad, context: SizingContext): Resources {
-  const {row, count} = one;
-  if (one.watchers.length) return withCaches(one, load, context, "likely");
-  if (!grows(one)) return ownRequest(one);
+/** Estimates the likely CPU and memory that a platform component requests on one management cluster. */
+export function requestOf(component: Component, load: HubLoad, context: SizingContext): Resources {
+  const {row, count} = component;
+  if (component.watchers.length) return estimateRequestsWithCaches(component, load, context, "likely");
+  if (!growsWithFleet(component)) return ownRequest(component);
+
   const objects = row.coresPerObject + row.memoryGiBPerObject > 0 ? objectsOn(row, load.clusters, context) : undefined;
   return mapResources((key) => {
-    const [own, perCluster, perObject] = columns[key];
-    const cell = (column: typeof own | typeof perCluster | typeof perObject) => fromTable(COMPONENTS, row, column);
+    const [baseColumn, perCluster, perObject] = requestColumns[key];
+    const cell = (column: typeof baseColumn | typeof perCluster | typeof perObject) =>
+      fromTable(COMPONENTS_FILE, row, column);
     const replicas =
       row.replicasFrom === null || objects === undefined
-        ? cell(own)
+        ? cell(baseColumn)
         : figure(`${row.label}: base ${amountWords[key]} for all replicas`, amountUnits[key])`
-          {request for 3 replicas}${cell(own)} × (1 + 2 × min(1, {objects}${objects}
-          / {object threshold for 3 replicas}${fromTable(COMPONENTS, row, "replicasFrom")})) / 3`;
-    const forObject = key === "memoryGiB" ? memoryOfObject(row.id, cell(perObject), context) : cell(perObject);
+          {request for 3 replicas}${cell(baseColumn)} × (1 + 2 × min(1, {objects}${objects}
+          / {object threshold for 3 replicas}${fromTable(COMPONENTS_FILE, row, "replicasFrom")})) / 3`;
+    const forObject = key === "memoryGiB" ? scaleMemoryPerObject(row.id, cell(perObject), context) : cell(perObject);
     const terms = [replicas, cell(perCluster), load.clusters, ...(objects === undefined ? [] : [forObject, objects])];
-    const each = figure(`${row.label}: ${amountWords[key]}`, amountUnits[key], grownBy, ...terms);
-    return times(count, each, row, amountUnits[key]);
+    const perInstance = figure(`${row.label}: ${amountWords[key]}`, amountUnits[key], growingRequestFormula, ...terms);
+    return multiplyByInstances(count, perInstance, row, amountUnits[key]);
   });
 }
 
 const isGitops = (id: string) => id === "argo-cd" || id === "flux";
 
-/** As much more as an application has more objects than where it was measured, or as one's own objects are larger. */
-function memoryOfObject(id: string, measured: Value, context: SizingContext): Value {
+/** Scales benchmarked memory per object by the scenario's objects per application, or by its custom object size. */
+function scaleMemoryPerObject(id: string, measured: Value, context: SizingContext): Value {
   if (id !== "own" && !isGitops(id)) return measured;
-  const own = rowById(context.catalog.tenants, "own", TENANTS);
-  const [here, there] = isGitops(id)
-    ? [context.input("objectsPerApplication"), context.rule("application-objects")]
-    : [givenOf(own, "meanKB", "kB", context), fromTable(TENANTS, own, "meanKB")];
+  const customOperatorRow = rowById(context.catalog.tenants, "own", TENANTS_FILE);
+
+  const actualSize = isGitops(id)
+    ? context.input("objectsPerApplication")
+    : getOperatorParameter(customOperatorRow, "meanKB", "kB", context);
+  const benchmarkedSize = isGitops(id)
+    ? context.rule("application-objects")
+    : fromTable(TENANTS_FILE, customOperatorRow, "meanKB");
   return figure(
     "Memory per object",
     "GiB"
-  )`{benchmarked memory}${measured} × {object size}${here} / {benchmarked object size}${there}`;
+  )`{benchmarked memory}${measured} × {object size}${actualSize} / {benchmarked object size}${benchmarkedSize}`;
 }
 
-/** Hosted control planes have about as many Secrets as pods. */
+/**
+ * Counts the objects that a pod watches: all objects, or only Secrets. Hosted control planes add about one Secret per
+ * pod.
+ */
 export function watchedBy({watches}: WatcherRow, load: HubLoad, context: SizingContext): Value {
   if (watches === "objects") return load.objects.likely;
-  const own = countIn({label: "Secrets", unit: "objects"}, context.counts.secrets, load);
+  const secrets = countIn({label: "Secrets", unit: "objects"}, context.counts.secrets, load);
   const hosted = hostedClusters(load, context);
-  return hosted === null ? own : figure("All Secrets", "objects", sum, own, hostedPods(hosted, context));
+  return hosted === null ? secrets : figure("All Secrets", "objects", sum, secrets, hostedPods(hosted, context));
 }
 
-const memoryWithCaches = variadicFormula((own, ...kB) => `${own} + (${thousandthsOfProducts.write(...kB)}) MB in GiB`);
+const memoryWithCaches = variadicFormula(
+  (baseMemory, ...kB) => `${baseMemory} + (${thousandthsOfProducts.write(...kB)}) MB in GiB`
+);
 
-function withCaches(one: Component, load: HubLoad, context: SizingContext, level: Level): Resources {
-  const {row, count, watchers} = one;
+function estimateRequestsWithCaches(
+  component: Component,
+  load: HubLoad,
+  context: SizingContext,
+  level: Level
+): Resources {
+  const {row, count, watchers} = component;
   const kB = watchers.flatMap((pod) => [fromTable("platform/watchers.csv", pod, level), watchedBy(pod, load, context)]);
-  const own = fromTable(COMPONENTS, row, "memoryGiB");
-  const each = figure(`${row.label}: memory`, "GiB", memoryWithCaches, own, ...kB);
-  return {vcpu: ownRequest(one).vcpu, memoryGiB: times(count, each, row, "GiB")};
+  const baseMemory = fromTable(COMPONENTS_FILE, row, "memoryGiB");
+  const perInstance = figure(`${row.label}: memory`, "GiB", memoryWithCaches, baseMemory, ...kB);
+  return {vcpu: ownRequest(component).vcpu, memoryGiB: multiplyByInstances(count, perInstance, row, "GiB")};
 }
 
-export function requestRange(one: Component, load: HubLoad, context: SizingContext): Resources<Operand> {
-  const likely = requestOf(one, load, context);
-  const {label, timesLow, timesHigh} = one.row;
-  if (timesLow === 1 && timesHigh === 1 && !one.watchers.length) return likely;
-  const at = (level: Level, end: "timesLow" | "timesHigh") =>
-    one.watchers.length
-      ? withCaches(one, load, context, level)
-      : amountBy<Value>(label, product, fromTable(COMPONENTS, one.row, end), likely);
-  const [low, high] = [at("low", "timesLow"), at("high", "timesHigh")];
+/** Estimates a component's CPU and memory requests as low, likely and high values, or as single values if certain. */
+export function requestRange(component: Component, load: HubLoad, context: SizingContext): Resources<Operand> {
+  const likely = requestOf(component, load, context);
+  const {label, timesLow, timesHigh} = component.row;
+  if (timesLow === 1 && timesHigh === 1 && !component.watchers.length) return likely;
+
+  const estimateAt = (level: Level, end: "timesLow" | "timesHigh") =>
+    component.watchers.length
+      ? estimateRequestsWithCaches(component, load, context, level)
+      : amountBy<Value>(label, product, fromTable(COMPONENTS_FILE, component.row, end), likely);
+  const low = estimateAt("low", "timesLow");
+  const high = estimateAt("high", "timesHigh");
   return mapResources((key) => ({low: low[key], likely: likely[key], high: high[key]}));
 }
 
 /**
- * Objects that a component keeps on the hub for each workload cluster: as many as the scenario says of it as a tenant, or
- * else the applications of a platform that brings Argo CD or Flux; null where there are none.
+ * Returns the objects that a component stores on the management cluster per workload cluster, or null if it stores
+ * none. The scenario's value applies first. Argo CD and Flux default to the number of applications per cluster.
  */
 export function objectsPerCluster(id: string, context: SizingContext): Value | null {
   const {scenario, input} = context;
-  const own = scenario.tenants[id];
-  if (own !== undefined) return own > 0 ? fromScenario("tenants", `Objects per cluster (${id})`, "objects", own) : null;
-  const isThere = isGitops(id) && resolvePlatform(context).components.some(({row}) => row.id === id);
-  return isThere && scenario.applicationsPerCluster > 0 ? input("applicationsPerCluster") : null;
+  const entered = scenario.tenants[id];
+  if (entered !== undefined)
+    return entered > 0 ? fromScenario("tenants", `Objects per cluster (${id})`, "objects", entered) : null;
+  const isInstalled = isGitops(id) && resolvePlatform(context).components.some(({row}) => row.id === id);
+  return isInstalled && scenario.applicationsPerCluster > 0 ? input("applicationsPerCluster") : null;
 }
 
 export function objectsOn({id, label}: ComponentRow, clusters: Value, context: SizingContext): Value {
-  const each = objectsPerCluster(id, context) ?? nothing(`${label} objects`, "objects");
-  return figure(`${label} objects`, "objects", productOf, each, clusters);
+  const countPerCluster = objectsPerCluster(id, context) ?? zero(`${label} objects`, "objects");
+  return figure(`${label} objects`, "objects", productOf, countPerCluster, clusters);
 }
 
-/** What the components of the platform ask for on a management cluster, without the Prometheus. */
+/** Returns the total requests of the platform's components on one management cluster, excluding Prometheus. */
 export function platformRequests(platform: Platform, load: HubLoad, context: SizingContext): Resources {
-  const growing = platform.components.filter(grows).map((one) => requestOf(one, load, context));
+  const growing = platform.components.filter(growsWithFleet).map((component) => requestOf(component, load, context));
   if (!growing.length) return platform.fixed;
   return amountBy<Value>(`${platform.row.label} requests`, sum, platform.fixed, ...growing);
 }
 
-/** The same for nodes that carry others as well, and not less than what the maker's workers carry with one lost. */
+/**
+ * Returns the CPU and memory to reserve for the platform on shared nodes: its requests plus headroom, but at least
+ * the capacity of the vendor's minimum workers with one down. Returns `undefined` if it has no components.
+ */
 export function roomForPlatform(load: HubLoad, context: SizingContext): Resources | undefined {
   const platform = resolvePlatform(context);
   const {row} = platform;
   if (!platform.components.length) return undefined;
-  const [requests, usual] = [platformRequests(platform, load, context), defaultWorkerSize(context)];
+
+  const requests = platformRequests(platform, load, context);
+  const standardSize = defaultWorkerSize(context);
   return mapResources((key) => {
-    const size = (what: string) => figure(`${row.label}: ${amountWords[key]}${what}`, amountUnits[key]);
-    const asked = size(" including headroom")`
+    const size = (suffix: string) => figure(`${row.label}: ${amountWords[key]}${suffix}`, amountUnits[key]);
+    const withHeadroom = size(" including headroom")`
       {requests}${requests[key]} / (1 − {headroom}${context.input("headroomPercent")}%)`;
-    if (row.workers === null) return asked;
+    if (row.workers === null) return withHeadroom;
     const workers = fromTable(PLATFORMS, row, "workers");
-    const least = size(" at the vendor minimum")`({nodes}${workers} − 1) × {node size}${usual[key]}`;
-    return size("")`max(${asked}, ${least})`;
+    const vendorMinimum = size(" at the vendor minimum")`({nodes}${workers} − 1) × {node size}${standardSize[key]}`;
+    return size("")`max(${withHeadroom}, ${vendorMinimum})`;
   });
 }
 
-const TENANTS = "demand/tenants.csv";
+const TENANTS_FILE = "demand/tenants.csv";
 
-export type TenantDemand = NonNullable<ReturnType<typeof tenantDemandOf>>;
+/** The load that other operators and hosted control planes add to a management cluster's etcd and API servers. */
+export interface TenantDemand {
+  readonly customResources: Value;
+  /** The size of the other operators' custom resources. */
+  readonly customMB: Value;
+  /** The number of built-in Kubernetes objects that belong to hosted control planes. */
+  readonly nativeObjects: Value;
+  readonly nativeMB: Value;
+  readonly crds: Value;
+  readonly watchers: Value;
+  readonly writesPerSecond: Value;
+  readonly writtenMBPerSecond: Value;
+}
 
-/** What other tenants of the hub and hosted control planes store; null where there are neither. */
-export function tenantDemandOf(load: ClusterLoad, context: SizingContext) {
-  const found = tenantsOf(load, context);
+/**
+ * Sums the load of operators other than Cluster API and of hosted control planes. Returns null if there are neither.
+ */
+export function tenantDemandOf(load: ClusterLoad, context: SizingContext): TenantDemand | null {
+  const operators = tenantsOf(load, context);
   const hosted = hostedClusters(load, context);
-  if (!found.length && hosted === null) return null;
-  const total = (label: string, unit: string, of: (tenant: Tenant) => Value) =>
-    found.length ? sumValues(label, unit, found.map(of)) : nothing(label, unit);
+  if (!operators.length && hosted === null) return null;
+
+  const total = (label: string, unit: string, getValue: (tenant: OperatorLoad) => Value) =>
+    operators.length ? sumValues(label, unit, operators.map(getValue)) : zero(label, unit);
   const native = hosted === null ? null : hostedObjects(hosted, context);
   return {
     customResources: total("Objects from other operators", "objects", ({objects}) => objects),
     customMB: total("Size of other operators' objects", "MB", ({megabytes}) => megabytes),
-    nativeObjects: native?.objects ?? nothing("Hosted control plane objects", "objects"),
-    nativeMB: native?.megabytes ?? nothing("Size of hosted control plane objects", "MB"),
+    nativeObjects: native?.objects ?? zero("Hosted control plane objects", "objects"),
+    nativeMB: native?.megabytes ?? zero("Size of hosted control plane objects", "MB"),
     crds: total("CRDs from other operators", "definitions", ({crds}) => crds),
     watchers: total("Watches from other operators", "watches", ({watchers}) => watchers),
     writesPerSecond: total("Writes from other operators", "writes/s", ({writesPerSecond}) => writesPerSecond),
@@ -243,56 +310,73 @@ export function tenantDemandOf(load: ClusterLoad, context: SizingContext) {
   };
 }
 
-const nothing = (label: string, unit: string) => fromScenario("tenants", label, unit, 0);
+const zero = (label: string, unit: string) => fromScenario("tenants", label, unit, 0);
 
-export function tenantsOf({clusters}: Pick<ClusterLoad, "clusters">, context: SizingContext): Tenant[] {
+/** Returns the load of each operator, other than Cluster API, that stores objects on a management cluster. */
+export function tenantsOf({clusters}: Pick<ClusterLoad, "clusters">, context: SizingContext): OperatorLoad[] {
   return tenantIds.flatMap((id) => {
-    const each = objectsPerCluster(id, context);
-    return each === null ? [] : [tenantOf(id, each, clusters, context)];
+    const countPerCluster = objectsPerCluster(id, context);
+    return countPerCluster === null ? [] : [estimateOperatorLoad(id, countPerCluster, clusters, context)];
   });
 }
 
-type Tenant = ReturnType<typeof tenantOf>;
+/** The objects, watches and writes of one operator other than Cluster API. */
+interface OperatorLoad {
+  readonly id: (typeof tenantIds)[number];
+  readonly label: string;
+  readonly objects: Value;
+  readonly megabytes: Value;
+  readonly crds: Value;
+  readonly watchers: Value;
+  readonly writesPerSecond: Value;
+  readonly writtenMBPerSecond: Value;
+}
 
-/** Writes a second, or their size, of so many in an hour for each object, and for each cluster. */
+/** Converts hourly writes per object, and optionally per cluster, to a total rate per second. */
 const hourlyWrites = variadicFormula(
   (object, objects, cluster, clusters) =>
     `${cluster === undefined ? `${object} × ${objects}` : `(${object} × ${objects} + ${cluster} × ${clusters})`} / 3600`,
   ["hourly writes per object", "objects", "hourly writes per cluster", "clusters"]
 );
 
-/** A tenant with the objects the scenario gives it, and the rest by its row, or as set for one's own operators. */
-function tenantOf(id: (typeof tenantIds)[number], each: Value, clusters: Value, context: SizingContext) {
-  const row: TenantRow = rowById(context.catalog.tenants, id, TENANTS);
+/** Estimates one operator's load from its row in tenants.csv, which the scenario can override for custom operators. */
+function estimateOperatorLoad(
+  id: OperatorLoad["id"],
+  countPerCluster: Value,
+  clusters: Value,
+  context: SizingContext
+): OperatorLoad {
+  const row: TenantRow = rowById(context.catalog.tenants, id, TENANTS_FILE);
   const {label} = row;
-  const objects = figure(`${label} objects`, "objects", productOf, each, clusters);
+  const objects = figure(`${label} objects`, "objects", productOf, countPerCluster, clusters);
   const megabytes = figure(`Size of ${label} objects`, "MB")`
-    (${objects} × ${givenOf(row, "meanKB", "kB", context)}) / 1000`;
-  const watches = givenOf(row, "watchers", "watches", context);
-  const writes = fromTable(TENANTS, row, "writesPerObjectHour");
-  const forEach = fromTable(TENANTS, row, "writesPerClusterHour");
+    (${objects} × ${getOperatorParameter(row, "meanKB", "kB", context)}) / 1000`;
+  const watches = getOperatorParameter(row, "watchers", "watches", context);
+  const writes = fromTable(TENANTS_FILE, row, "writesPerObjectHour");
+  const writesPerCluster = fromTable(TENANTS_FILE, row, "writesPerClusterHour");
+
   return {
     id,
     label,
     objects,
     megabytes,
-    crds: givenOf(row, "crds", "definitions", context),
+    crds: getOperatorParameter(row, "crds", "definitions", context),
     watchers: figure(`${label} watches`, "watches", productOf, watches, clusters),
-    writesPerSecond: figure(`${label} writes`, "writes/s", hourlyWrites, writes, objects, forEach, clusters),
-    // of objects that are written anew, etcd keeps what stood there before until it compacts
+    writesPerSecond: figure(`${label} writes`, "writes/s", hourlyWrites, writes, objects, writesPerCluster, clusters),
+    // Each rewrite of an object leaves the previous revision in etcd until the next compaction.
     writtenMBPerSecond: figure(`${label} write throughput`, "MB/s", hourlyWrites, writes, megabytes)
   };
 }
 
 const tenantColumnLabels = {meanKB: "average object size", crds: "CRDs", watchers: "watches per cluster"} as const;
 
-function givenOf(
+function getOperatorParameter(
   row: TenantRow,
   column: "meanKB" | "crds" | "watchers",
   unit: string,
   {scenario}: SizingContext
 ): Value {
-  const own = row.id === "own" ? scenario.ownTenant[column] : undefined;
-  if (own === undefined) return fromTable(TENANTS, row, column);
-  return fromScenario("ownTenant", `${row.label}: ${tenantColumnLabels[column]}`, unit, own);
+  const entered = row.id === "own" ? scenario.ownTenant[column] : undefined;
+  if (entered === undefined) return fromTable(TENANTS_FILE, row, column);
+  return fromScenario("ownTenant", `${row.label}: ${tenantColumnLabels[column]}`, unit, entered);
 }

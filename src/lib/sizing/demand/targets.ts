@@ -1,3 +1,5 @@
+// Selects the performance targets for etcd and the API server from the values that the guides and upstream publish.
+
 import {least} from "d3-array";
 import type {Setting} from "../../catalog/schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
@@ -22,15 +24,16 @@ import {traitsOf} from "../base/basis-traits.js";
 import type {SizingContext} from "../base/context.js";
 import type {GuidePosition} from "../base/guide.js";
 
+/** A performance target or setting for one role, such as etcd's fsync latency, with its source. */
 export interface TargetValues {
   readonly role: Role;
   readonly metric: Metric;
   readonly value: Value | string;
   readonly unit: string;
   readonly source: string;
-  /** Why this value is used, where it is not simply the strictest. */
+  /** The reason for choosing this value, or "" if it is simply the strictest one. */
   readonly reason: string;
-  /** Every value that a source gives, the one used included. */
+  /** The values from all sources, including the chosen one. */
   readonly alternatives: readonly Alternative[];
 }
 
@@ -45,16 +48,16 @@ interface Alternative {
   readonly correction: string;
 }
 
-/** Disk classes in the order of the settings tables: 1 is SSD, 2 is NVMe. */
+/** The disk class names, indexed by their number in the settings tables. */
 const diskClasses = ["", "SSD", "NVMe"] as const;
 
 export const heartbeat = formula("max({minimum}, {RTT})");
 
 export const election = formula("min(max({minimum}, {multiplier} × {RTT}), {maximum})");
 
-type Metrics = readonly [metric: Metric, unit: string, strictest: Formula];
+type MetricSpec = readonly [metric: Metric, unit: string, strictest: Formula];
 
-const etcdMetrics: readonly Metrics[] = [
+const etcdMetrics: readonly MetricSpec[] = [
   ["disk-class", "", largest],
   ["iops", "IOPS", largest],
   ["sequential-iops", "IOPS", largest],
@@ -68,38 +71,49 @@ const etcdMetrics: readonly Metrics[] = [
   ["network", "Gbit/s", largest]
 ];
 
-const apiMetrics = (["mutating", "read", "list"] as const).map((call): Metrics => [`api-${call}-p99`, "ms", smallest]);
+const apiMetrics = (["mutating", "read", "list"] as const).map(
+  (call): MetricSpec => [`api-${call}-p99`, "ms", smallest]
+);
 
-type Position = ReturnType<typeof positionAt>;
+/** One source's value for a target. */
+interface TargetCandidate {
+  readonly alternative: Alternative;
+  /** Whether this value overrides the others, even if it is not the strictest. */
+  readonly decides: boolean;
+  readonly reason: string;
+}
 
 /**
- * The strictest value of S000, S001 and upstream, but upstream's where it shows the guides' to be meaningless; by
- * demand what the makers publish counts before the guides. XL takes large's etcd settings, since the guide gives none.
+ * Selects the strictest value of each target among S000, S001 and upstream, unless upstream shows that the guides'
+ * value is invalid. Under calculated sizing, upstream values take precedence over the guides. The XL tier uses the
+ * Large tier's etcd settings, because the guide gives none for it.
  */
-function targetsOf(tier: TierId, row: StorageRow | undefined, context: SizingContext): TargetValues[] {
-  const isPublished = !traitsOf(context.scenario).byTier;
-  const host: Role = isPublished || tier === "small" || tier === "medium" ? "control-plane" : "etcd";
-  const choose = (role: Role) => (metric: Metrics) =>
-    chooseTarget(role, metric, positionsOf(metric[0], tier, row, context), context);
-  const etcd = etcdMetrics.map(choose(host)).map((target) => followRtt(target, context));
-  return [...etcd.flatMap((target) => withAlarm(target, context)), ...apiMetrics.map(choose("control-plane"))];
+function buildTargets(tier: TierId, row: StorageRow | undefined, context: SizingContext): TargetValues[] {
+  const prefersUpstream = !traitsOf(context.scenario).byTier;
+  const host: Role = prefersUpstream || tier === "small" || tier === "medium" ? "control-plane" : "etcd";
+  const choose = (role: Role) => (metric: MetricSpec) =>
+    chooseTarget(role, metric, listCandidates(metric[0], tier, row, context), context);
+  const etcd = etcdMetrics.map(choose(host)).map((target) => adjustForRtt(target, context));
+  return [...etcd.flatMap((target) => addQuotaAlarm(target, context)), ...apiMetrics.map(choose("control-plane"))];
 }
 
 function chooseTarget(
   role: Role,
-  [metric, unit, strictest]: Metrics,
-  positions: readonly Position[],
+  [metric, unit, strictest]: MetricSpec,
+  candidates: readonly TargetCandidate[],
   {scenario}: SizingContext
 ): TargetValues {
-  const decisive = positions.find(({decides}) => decides);
-  const alternatives = positions.map(({alternative}) => alternative);
+  const decisive = candidates.find(({decides}) => decides);
+  const alternatives = candidates.map(({alternative}) => alternative);
   const published = alternatives.filter(({kind}) => kind !== "guide");
-  const counted = traitsOf(scenario).byTier || !published.length ? alternatives : published;
-  const values = counted.map(({value}) => value);
+  const eligible = traitsOf(scenario).byTier || !published.length ? alternatives : published;
+
+  const values = eligible.map(({value}) => value);
   const value = decisive?.alternative.value ?? figure(metricLabels[metric], unit, strictest, ...values);
-  const equal = counted.filter((other) => numberOf(other.value) === numberOf(value));
-  // of values that are the same, the one from the better kind of source
+  const equal = eligible.filter((other) => numberOf(other.value) === numberOf(value));
+  // Among equal values, credit the most reliable kind of source.
   const used = decisive?.alternative ?? least(equal, ({kind}) => kinds.indexOf(kind));
+
   return {
     role,
     metric,
@@ -111,22 +125,27 @@ function chooseTarget(
   };
 }
 
-function positionsOf(metric: Metric, tier: TierId, row: StorageRow | undefined, {catalog}: SizingContext): Position[] {
+function listCandidates(
+  metric: Metric,
+  tier: TierId,
+  row: StorageRow | undefined,
+  {catalog}: SizingContext
+): TargetCandidate[] {
   const settings = (file: string, rows: readonly Setting[], scope: TierId) =>
     rows
       .filter((row) => row.metric === metric && (row.scope.includes("all") || row.scope.includes(scope)))
-      .map((row) => positionAt(file, row, "value"));
+      .map((row) => readCandidate(file, row, "value"));
   const guideTier = tier === "xl" || tier === "extreme" ? "large" : tier;
   return [
-    ...storagePosition(metric, row),
+    ...readStorageCandidates(metric, row),
     ...settings("guide/settings.csv", catalog.settings, guideTier),
     ...settings("upstream/targets.csv", catalog.targets, tier === "extreme" ? "xl" : tier)
   ];
 }
 
-function positionAt<
+function readCandidate<
   R extends SourcedRow & {kind: Kind; printed?: string; correction: string; decides?: boolean; reason?: string}
->(file: string, row: R, column: NumberColumn<R>, printed = row.printed ?? "") {
+>(file: string, row: R, column: NumberColumn<R>, printed = row.printed ?? ""): TargetCandidate {
   const {source, section, kind, correction} = row;
   return {
     alternative: {source, section, value: fromTable(file, row, column), printed, kind, correction},
@@ -137,23 +156,25 @@ function positionAt<
 
 type StorageRow = Catalog["storagePerformance"][number];
 
-function storagePosition(metric: Metric, row: StorageRow | undefined): Position[] {
-  const at = (column: "iops" | "latencyMs" | "diskClass", printed: string) =>
-    row ? [positionAt("ladder/storage-performance.csv", row, column, printed)] : [];
-  if (metric === "iops") return at("iops", `${row?.iops}+ IOPS`);
-  if (metric === "fsync-p99") return at("latencyMs", `latency below ${row?.latencyMs} ms`);
-  if (metric === "disk-class") return at("diskClass", row?.disk ?? "");
+function readStorageCandidates(metric: Metric, row: StorageRow | undefined): TargetCandidate[] {
+  const read = (column: "iops" | "latencyMs" | "diskClass", printed: string) =>
+    row ? [readCandidate("ladder/storage-performance.csv", row, column, printed)] : [];
+  if (metric === "iops") return read("iops", `${row?.iops}+ IOPS`);
+  if (metric === "fsync-p99") return read("latencyMs", `latency below ${row?.latencyMs} ms`);
+  if (metric === "disk-class") return read("diskClass", row?.disk ?? "");
   return [];
 }
 
 /**
- * Heartbeat and election timeout by the RTT; the value stands among the alternatives in place of upstream's floor.
+ * Derives the heartbeat interval or election timeout from the RTT, replacing upstream's minimum in the alternatives.
  * Source: etcd, tuning.
  */
-function followRtt(target: TargetValues, {rule, input}: SizingContext): TargetValues {
+function adjustForRtt(target: TargetValues, {rule, input}: SizingContext): TargetValues {
   const {metric, source} = target;
   if (metric !== "heartbeat" && metric !== "election") return target;
-  const [floor, rtt] = [rule(`${metric}-floor`), input("rttMs")];
+
+  const floor = rule(`${metric}-floor`);
+  const rtt = input("rttMs");
   const value =
     metric === "heartbeat"
       ? figure("Heartbeat interval", "ms", heartbeat, floor, rtt)
@@ -162,7 +183,7 @@ function followRtt(target: TargetValues, {rule, input}: SizingContext): TargetVa
   return {...target, value, alternatives};
 }
 
-function withAlarm(target: TargetValues, {catalog, rule}: SizingContext): TargetValues[] {
+function addQuotaAlarm(target: TargetValues, {catalog, rule}: SizingContext): TargetValues[] {
   if (target.metric !== "quota" || typeof target.value === "string") return [target];
   const row = ruleRow(catalog, "quota-alarm");
   const value = figure(metricLabels["quota-alarm"], "GiB", percentOf, rule(row.id), target.value);
@@ -171,6 +192,7 @@ function withAlarm(target: TargetValues, {catalog, rule}: SizingContext): Target
   return [target, {...target, metric: "quota-alarm", value, source, alternatives: [alternative]}];
 }
 
+/** Returns the value of the target for a metric, or `undefined` if there is no such target or its value is text. */
 export function targetValue<Target extends Pick<TargetValues, "metric" | "value">>(
   targets: readonly Target[],
   metric: Metric
@@ -179,28 +201,29 @@ export function targetValue<Target extends Pick<TargetValues, "metric" | "value"
   return typeof value === "string" ? undefined : (value as Exclude<Target["value"], string> | undefined);
 }
 
-export const targetPath = ({role, metric}: Pick<TargetValues, "role" | "metric">) => `targets.${role}.${metric}`;
+export const targetPath = ({role, metric}: Pick<TargetValues, "role" | "metric">): string =>
+  `targets.${role}.${metric}`;
 
-const SECONDS: Readonly<Record<string, number>> = {s: 1, m: 60, h: 3_600, d: 86_400};
+const SECONDS_PER_UNIT: Readonly<Record<string, number>> = {s: 1, m: 60, h: 3_600, d: 86_400};
 
 /**
- * A query of Prometheus whose windows hold enough samples at the scrape interval of the scenario: over fewer than two a
- * rate is nothing, and an alert on it never fires.
+ * Widens the range windows of a PromQL expression to hold enough samples at the scenario's scrape interval. A rate
+ * over fewer than two samples is empty, so an alert on it would never fire.
  */
 export function withWindows(expr: string, {scrapeSeconds}: Pick<Scenario, "scrapeSeconds">, catalog: Catalog): string {
-  const least = ruleRow(catalog, "window-samples").value * scrapeSeconds;
+  const minSeconds = ruleRow(catalog, "window-samples").value * scrapeSeconds;
   return expr.replace(/\[(\d+)([smhd])\]/g, (window, count: string, unit: string) =>
-    Number(count) * (SECONDS[unit] ?? 1) < least ? `[${Math.ceil(least / 60)}m]` : window
+    Number(count) * (SECONDS_PER_UNIT[unit] ?? 1) < minSeconds ? `[${Math.ceil(minSeconds / 60)}m]` : window
   );
 }
 
-const foundTargets = memoize(
-  targetsOf,
+const getCachedTargets = memoize(
+  buildTargets,
   (tier, row, {catalog, scenario}) => [currentEvaluator(), catalog, tier, row, scenario.basis, scenario.rttMs],
   200
 );
 
-/** Targets depend on the table, on the row of S000's storage table and on the RTT: most plans find them known. */
+/** Returns the etcd and API server targets for a guide table and cluster count. Results are cached across plans. */
 export function knownTargets(
   tier: GuidePosition["tier"],
   clusters: Value,
@@ -210,5 +233,5 @@ export function knownTargets(
     (count) => context.catalog.storagePerformance.findLast((row) => row.clustersFrom <= count),
     clusters
   );
-  return foundTargets(tier, row, context);
+  return getCachedTargets(tier, row, context);
 }

@@ -1,7 +1,10 @@
+// Finds the smallest number of management clusters that keeps every scale-out limit within its usable capacity.
+// See docs/contributing/fleet-sizing.md.
+
 import {group, sum} from "d3-array";
 import {branchOn, branchOnFields, holdsForAllSamples, lazy, numberOf} from "../../engine/value.js";
 import {fields, type Scenario} from "../../scenario/fields.js";
-import type {SizingContext} from "../base/context.js";
+import type {FleetShare, SizingContext} from "../base/context.js";
 import {tablesOf} from "../base/guide.js";
 import {wholeParts} from "../base/limits.js";
 import {basisOf} from "../cluster/basis.js";
@@ -11,82 +14,110 @@ import {
   sizeManagementClusters,
   standardManagementCluster
 } from "../cluster/size-cluster.js";
-import {type Placement, placeManagementClusters, splitFleet} from "../placement/placement.js";
+import {type Management, type Placement, placeManagementClusters, splitFleet} from "../placement/placement.js";
 
-export const withFields = (context: SizingContext, set: Partial<Scenario>): SizingContext => ({
+/** Returns a copy of a context with some scenario fields replaced. Its `input()` still returns the original values. */
+export const withFields = (context: SizingContext, overrides: Partial<Scenario>): SizingContext => ({
   ...context,
-  scenario: {...context.scenario, ...set}
+  scenario: {...context.scenario, ...overrides}
 });
 
-/** As many management clusters as it takes, until no limit asks for more. */
+/** Sizes a subfleet, adding management clusters until no limit requires more. */
 export function solveClusterCount(context: SizingContext): SizedSubfleet {
   const standard = lazy(() => standardManagementCluster(context));
   return addClustersUntilWithinLimits(sizeAtClusterCount(standard, context), standard);
 }
 
+/** Resizes a subfleet with more management clusters until it is within its limits or no more can be added. */
 export function addClustersUntilWithinLimits(
   planned: SizedSubfleet,
   standard: () => SizedManagementCluster
 ): SizedSubfleet {
-  const more = nextClusterCount(planned);
-  return more === undefined
+  const nextCount = nextClusterCount(planned);
+  return nextCount === undefined
     ? planned
-    : addClustersUntilWithinLimits(sizeAtClusterCount(standard, planned.context, more), standard);
+    : addClustersUntilWithinLimits(sizeAtClusterCount(standard, planned.context, nextCount), standard);
 }
 
-export type SizedSubfleet = ReturnType<typeof sizeAtClusterCount>;
+/** A subfleet sized at one management cluster count. */
+export interface SizedSubfleet {
+  readonly management: Management;
+  /** Each management cluster's share of the subfleet, in the same order as `sized`. */
+  readonly parts: FleetShare[];
+  readonly sized: SizedManagementCluster[];
+  readonly context: SizingContext;
+}
 
-export function sizeAtClusterCount(one: () => SizedManagementCluster, context: SizingContext, raise?: number) {
+/** Places and sizes a subfleet at `solvedCount` management clusters, or at the initial count if that is omitted. */
+export function sizeAtClusterCount(
+  getStandard: () => SizedManagementCluster,
+  context: SizingContext,
+  solvedCount?: number
+): SizedSubfleet {
   const basis = basisOf(context);
-  const placement = placeManagementClusters(context, basis.advice(context), raise);
+  const placement = placeManagementClusters(context, basis.advice(context), solvedCount);
   const parts = splitFleet(placement);
-  const applies = basis.raisedBy.includes("size") && areAskedFor(placement, context);
-  const standard = applies || isRaisedBy("size", context) ? {one, applies} : undefined;
+
+  const applies = basis.raisedBy.includes("size") && isCountRequiredByLimits(placement, context);
+  const standard = applies || isRaisedBy("size", context) ? {one: getStandard, applies} : undefined;
   const sized = sizeManagementClusters(parts, placement, context, standard);
+
   const management = {...placement, sizedAs: tablesOf(sized.map(({table}) => table))};
   return {management, parts, sized, context};
 }
 
-/** Whether limits ask for as many management clusters as there are, be their number found or set. */
-function areAskedFor({raised, clusters}: Placement, context: SizingContext): boolean {
+/** Returns whether limits require at least the placed number of management clusters, whether it is solved or fixed. */
+function isCountRequiredByLimits({raised, clusters}: Placement, context: SizingContext): boolean {
   if (context.scenario.managementClusters === "auto") return raised;
   if (holdsForAllSamples((count) => count === 1, clusters)) return false;
-  const found = solveClusterCount(withFields(context, {managementClusters: "auto"})).management;
-  return found.raised && branchOn((set, most) => set <= most, clusters, found.clusters);
+  const solved = solveClusterCount(withFields(context, {managementClusters: "auto"})).management;
+  return (
+    solved.raised && branchOn((fixedCount, requiredCount) => fixedCount <= requiredCount, clusters, solved.clusters)
+  );
 }
 
-/** Nothing adds management clusters where the scenario or its layout says how many there are. */
+/** Returns whether `reason` may add management clusters. It never may if the scenario or its layout fixes the count. */
 export function isRaisedBy(reason: "limits" | "size", context: SizingContext): boolean {
   const {managementClusters, layout} = context.scenario;
-  const isSet = managementClusters !== "auto" || layout === "single" || layout === "sharded";
-  return !isSet && basisOf(context).raisedBy.includes(reason);
+  const isFixed = managementClusters !== "auto" || layout === "single" || layout === "sharded";
+  return !isFixed && basisOf(context).raisedBy.includes(reason);
 }
 
 /**
- * The number of management clusters to plan with next: as many as the limits ask for of which more than may be used is
- * used, and one in each region where there are several. Undefined where none asks for more, and where their number is
- * set. What the limits need at one number is never more than at a larger one, so that who goes on until all is kept
- * free passes by no number that would do.
+ * Returns the next management cluster count to try.
+ *
+ * If any cluster exceeds the usable share of a limit, the count rises to what the most demanding limit requires.
+ * A multi-region fleet first gets one management cluster per region.
+ *
+ * The required count never falls as clusters are added, so calling this repeatedly cannot skip a smaller count that
+ * would have been enough.
+ *
+ * @returns `undefined` if every limit is met, the scenario fixes the count, or the maximum is reached
  */
 function nextClusterCount({management, sized, context}: SizedSubfleet): number | undefined {
   const {scenario} = context;
   const count = numberOf(management.clusters);
-  const most = Math.min(fields.managementClusters.max, scenario.clusters);
-  if (!isRaisedBy("limits", context) || count >= most) return undefined;
-  const hasMostSize = isRaisedBy("size", context);
+  const maxCount = Math.min(fields.managementClusters.max, scenario.clusters);
+  if (!isRaisedBy("limits", context) || count >= maxCount) return undefined;
+
+  const hasMaxSize = isRaisedBy("size", context);
   const regions = scenario.regions.length;
-  const areTooFew = scenario.layout !== "multi" && regions <= most && count < regions;
-  const isTooLarge = ({grown}: SizedManagementCluster) => branchOn((filled) => !isWithin(filled), grown);
-  if (areTooFew && hasMostSize && sized.some(isTooLarge)) return Math.min(most, leastBySize(management, context));
-  const parts = sized.map(({part: {region}, mendable, grown}) => {
-    const uses = mendable().map(({row, filled}) => ({id: row.id, filled}));
-    return {region, uses: hasMostSize ? [...uses, {id: "size", filled: grown}] : uses};
+  const lacksClusterPerRegion = scenario.layout !== "multi" && regions <= maxCount && count < regions;
+  const isTooLarge = ({grown: sizeRatio}: SizedManagementCluster) => branchOn((ratio) => !isWithin(ratio), sizeRatio);
+  if (lacksClusterPerRegion && hasMaxSize && sized.some(isTooLarge))
+    return Math.min(maxCount, computeMinCountBySize(management, context));
+
+  const parts = sized.map(({part: {region}, mendable: scaleOutUsages, grown: sizeRatio}) => {
+    const uses = scaleOutUsages().map(({row, filled: usableShare}) => ({id: row.id, filled: usableShare}));
+    return {region, uses: hasMaxSize ? [...uses, {id: "size", filled: sizeRatio}] : uses};
   });
-  return branchOnFields(parts, (all) => {
-    const over = all.filter(({uses}) => !uses.every(({filled}) => isWithin(filled)));
+  return branchOnFields(parts, (clusterUsages) => {
+    const over = clusterUsages.filter(({uses}) => !uses.every(({filled: usableShare}) => isWithin(usableShare)));
     if (!over.length) return undefined;
     const regionsOver = new Set(over.map(({region}) => region)).size;
-    return areTooFew ? regions : Math.min(most, Math.max(count + regionsOver, mostAskedFor(all)));
+    return lacksClusterPerRegion
+      ? regions
+      : Math.min(maxCount, Math.max(count + regionsOver, computeRequiredCount(clusterUsages)));
   });
 }
 
@@ -95,28 +126,34 @@ interface UsesInRegion {
   readonly uses: readonly {readonly id: string; readonly filled: number}[];
 }
 
-/** Management clusters by the limit that asks for most. One of them serves one region: each is rounded up by itself. */
-function mostAskedFor(parts: readonly UsesInRegion[]): number {
-  const asked = new Map<string, number>();
+/** Returns the management clusters that the most demanding limit requires, rounding up each region separately. */
+function computeRequiredCount(parts: readonly UsesInRegion[]): number {
+  const requiredByLimit = new Map<string, number>();
   for (const inRegion of group(parts, ({region}) => region).values()) {
-    const filled = new Map<string, number>();
-    for (const {uses} of inRegion) for (const use of uses) filled.set(use.id, (filled.get(use.id) ?? 0) + use.filled);
-    for (const [id, sum] of filled) asked.set(id, (asked.get(id) ?? 0) + wholeParts.apply(sum));
+    const totalByLimit = new Map<string, number>();
+    for (const {uses} of inRegion)
+      for (const use of uses) totalByLimit.set(use.id, (totalByLimit.get(use.id) ?? 0) + use.filled);
+    for (const [id, sum] of totalByLimit)
+      requiredByLimit.set(id, (requiredByLimit.get(id) ?? 0) + wholeParts.apply(sum));
   }
-  return Math.max(...asked.values());
+  return Math.max(...requiredByLimit.values());
 }
 
-/** One in each region, or as many as its clusters or its Machine objects fill: limits never ask for fewer. */
-function leastBySize({regions}: Placement, context: SizingContext): number {
-  const areObjects = context.scenario.workersIn === "machine-deployments";
-  const inEach = regions.map(({workloadClusters: clusters, machines}) => ({
+/** Returns a lower bound on the count: per region, one cluster or as many as its clusters or Machine objects fill. */
+function computeMinCountBySize({regions}: Placement, context: SizingContext): number {
+  const hasMachineObjects = context.scenario.workersIn === "machine-deployments";
+  const regionLoads = regions.map(({workloadClusters: clusters, machines}) => ({
     clusters,
-    filled: (areObjects && objectsAgainstRun("machine", machines, "", context)?.filled) || 0
+    filled: (hasMachineObjects && objectsAgainstRun("machine", machines, "", context)?.filled) || 0
   }));
-  return branchOnFields({inEach, hub: context.rule("hub-clusters")}, ({inEach, hub}) =>
-    sum(inEach, ({clusters, filled}) => Math.max(1, Math.ceil(Math.max(clusters / hub, filled) - 1e-9)))
+  return branchOnFields(
+    {inEach: regionLoads, hub: context.rule("hub-clusters")},
+    ({inEach: regionLoads, hub: maxHubClusters}) =>
+      sum(regionLoads, ({clusters, filled: usableShare}) =>
+        Math.max(1, Math.ceil(Math.max(clusters / maxHubClusters, usableShare) - 1e-9))
+      )
   );
 }
 
-/** Whether no more is used than may be used, by a ratio of both; errors of rounding are forgiven. */
-export const isWithin = (filled: number) => filled <= 1 + 1e-9;
+/** Returns whether a ratio of demand to usable capacity is at most 1, allowing for floating-point error. */
+export const isWithin = (usableShare: number): boolean => usableShare <= 1 + 1e-9;

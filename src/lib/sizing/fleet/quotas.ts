@@ -1,3 +1,5 @@
+// Checks a fleet against its infrastructure provider's quotas, and describes the increases to request.
+
 import {greatest, group} from "d3-array";
 import type {ProviderLimitRow, Taker} from "../../catalog/operations-schemas.js";
 import {bookOf} from "../../catalog/price-books.js";
@@ -34,82 +36,100 @@ import {eachOf, hostedClusters} from "../demand/hosted-control-planes.js";
 import {managedClusters, managedInRegions, type RegionLoad} from "../placement/placement.js";
 import type {FiguresValues} from "./size-fleet.js";
 
-const FILE = "providers/*/quotas.csv";
+const QUOTAS_FILE = "providers/*/quotas.csv";
 
-/** What a fleet takes of a quota in one place. */
+/** The fleet's usage of a quota in one region, or in the whole account. */
 interface QuotaPlace {
-  /** The region; empty where an account has the quota once for all of them. */
+  /** The region name, or "" if the quota covers all regions of the account. */
   readonly id: string;
   readonly demand: Value;
-  /** What was entered as the quota, or else the provider's default. */
+  /** The quota that the user entered, or else the provider's default. */
   readonly capacity: Value;
   readonly isEntered: boolean;
   readonly utilisation: Value;
   readonly status: Status;
-  /** The first workload cluster there that finds nothing left; beyond the largest fleet where clusters take none. */
+  /**
+   * The number of the first workload cluster that exceeds the quota. It is above the maximum fleet size if none does.
+   */
   readonly endsAt: Value;
 }
 
 /**
- * What a provider gives an account, subscription or project until it is asked for more, at the place that needs most of it.
- * More management clusters do not help: no plan has more of them for a quota, nor fails by one.
+ * A provider quota for an account, subscription or project, reported for the region with the highest utilization.
+ * Quotas never add management clusters or make a plan infeasible.
  */
 export interface QuotaValues extends QuotaPlace {
   readonly label: string;
-  /** What is counted, behind its number: "Elastic IPs". */
+  /** The noun phrase that follows the count, such as "Elastic IPs". */
   readonly noun: string;
   readonly region: string;
-  /** Whether the provider gives more when asked, another account helps, or managers that look less often. */
+  /** The way to resolve a shortfall: request an increase, use more accounts, or lengthen the sync period. */
   readonly remedy: "ask" | "account" | "resync";
   readonly places: readonly QuotaPlace[];
   readonly source: string;
 }
 
+/** A provider quota and the fleet's usage of it, with plain numbers. */
 export type Quota = Evaluated<QuotaValues>;
 
-/** A quota without a number: the provider has no default and none was entered, or the plan does not count what takes of it. */
+/**
+ * A quota that cannot be checked, because its size is unknown or the plan does not model its usage (`demand` is null).
+ */
 export interface UncheckedQuotaValues extends Pick<QuotaValues, "id" | "label" | "noun" | "region" | "source"> {
   readonly demand: Value | null;
 }
 
-interface Fleet {
+interface QuotaCheckInput {
   readonly scenario: Scenario;
   readonly regions: readonly RegionLoad[];
-  readonly managers: readonly ManagersIn[];
+  readonly managers: readonly RegionalManagementUsage[];
 }
 
-type ManagersIn = {readonly region: string} & Readonly<Record<Exclude<Taker, "calls" | "balancers">, Value>>;
+type RegionalManagementUsage = {readonly region: string} & Readonly<
+  Record<Exclude<Taker, "calls" | "balancers">, Value>
+>;
 
-type Planned = Pick<FiguresValues, "scenario" | "management" | "bill">;
+type SizedPlan = Pick<FiguresValues, "scenario" | "management" | "bill">;
 
-/** Management clusters with the machines that they run on. Their prices say where they stand: in another cloud they take nothing. */
-export function managersIn({scenario, management, bill}: Planned): ManagersIn[] {
+/**
+ * Returns the management plane's totals per region. It is empty if the plane is priced outside the fleet's provider.
+ */
+export function managersIn({scenario, management, bill}: SizedPlan): RegionalManagementUsage[] {
   if (bookOf(scenario.provider) !== scenario.priceBook) return [];
-  const isOwn = ({role}: BillLineValues) =>
+  const runsOnMachines = ({role}: BillLineValues) =>
     !scenario.managedControlPlane || (role !== "control-plane" && role !== "etcd");
-  return management.regions.flatMap(({name: region, managementClusters: own}, index) => {
+
+  return management.regions.flatMap(({name: region, managementClusters: planned}, index) => {
     const clusters =
       management.canary === region
-        ? figure("Management clusters, including the canary", "clusters")`{management clusters}${own} + 1`
-        : own;
-    const lines = bill.filter((line) => (line.region === region || (line.region === GLOBAL && !index)) && isOwn(line));
+        ? figure("Management clusters, including the canary", "clusters")`{management clusters}${planned} + 1`
+        : planned;
+    const lines = bill.filter(
+      (line) => (line.region === region || (line.region === GLOBAL && !index)) && runsOnMachines(line)
+    );
     if (!lines.length) return [];
-    const total = (unit: string, of: (line: BillLineValues) => Value) =>
-      sumValues(`BOM total in ${region}: ${unit}`, unit, lines.map(of));
-    const [vcpu, memoryGiB] = [
-      total("vCPU", (one) => one.total.vcpu.plan),
-      total("GiB", (one) => one.total.memoryGiB.plan)
-    ];
+
+    const total = (unit: string, getValue: (line: BillLineValues) => Value) =>
+      sumValues(`BOM total in ${region}: ${unit}`, unit, lines.map(getValue));
+    const vcpu = total("vCPU", (line) => line.total.vcpu.plan);
+    const memoryGiB = total("GiB", (line) => line.total.memoryGiB.plan);
     return {region, clusters, machines: total("machines", ({nodes}) => nodes.plan), vcpu, memoryGiB};
   });
 }
 
-/** What a fleet takes of the quotas of its provider; the one that it comes to first stands first. */
-export function quotasOf(fleet: Fleet, catalog: Catalog) {
+/** The result of checking a fleet against its provider's quotas. */
+export interface ProviderQuotaReport {
+  readonly quotas: QuotaValues[];
+  readonly unchecked: UncheckedQuotaValues[];
+}
+
+/** Checks a fleet against its provider's quotas. The quota that a growing fleet would exhaust first is listed first. */
+export function quotasOf(fleet: QuotaCheckInput, catalog: Catalog): ProviderQuotaReport {
   const rows = quotaRows(catalog.providerLimits, fleet.scenario.provider);
   const context = createSizingContext(fleet.scenario, catalog);
-  const counted = rows.length ? countedPlaces(fleet, context) : [];
-  const found = rows.map((row) => quotaOf(row, counted, context));
+  const consumers = rows.length ? listConsumers(fleet, context) : [];
+  const found = rows.map((row) => checkQuota(row, consumers, context));
+
   const checked = found.flatMap(({checked}) => checked ?? []).sort((a, b) => b.filled - a.filled);
   return {quotas: checked.map(({quota}) => quota), unchecked: found.flatMap(({unchecked}) => unchecked ?? [])};
 }
@@ -118,17 +138,17 @@ export const quotaRows = memoize((limits: Catalog["providerLimits"], provider: P
   limits.filter((row) => row.provider === provider && row.remedy)
 );
 
-/** What takes of quotas in a region, or under an empty name in all of them together. */
-interface Counted {
+/** The resources that consume quotas in one region, or in all regions if `id` is "". */
+interface QuotaConsumers {
   readonly id: string;
   readonly clusters: Value;
-  /** Those of which the provider runs the control planes. */
+  /** The number of clusters whose control plane the provider runs. */
   readonly managed: Value;
   readonly machines: Value;
-  readonly managers: readonly ManagersIn[];
+  readonly managers: readonly RegionalManagementUsage[];
 }
 
-function countedPlaces({scenario, regions, managers}: Fleet, {input}: SizingContext): Counted[] {
+function listConsumers({scenario, regions, managers}: QuotaCheckInput, {input}: SizingContext): QuotaConsumers[] {
   const managed = managedClusters(scenario);
   const inRegions = managedInRegions(managed, scenario.regions);
   return [
@@ -143,131 +163,176 @@ function countedPlaces({scenario, regions, managers}: Fleet, {input}: SizingCont
   ];
 }
 
-function quotaOf(row: ProviderLimitRow, counted: readonly Counted[], context: SizingContext) {
+function checkQuota(row: ProviderLimitRow, consumers: readonly QuotaConsumers[], context: SizingContext) {
   const {id, limit: label, unit: noun, against, source} = row;
-  const isWhole = !against.endsWith("-per-region");
-  const used = counted.filter((place) => (place.id === "") === isWhole && branchOn(isSome, clustersOf(row, place)));
+  const isAccountWide = !against.endsWith("-per-region");
+  const used = consumers.filter(
+    (place) => (place.id === "") === isAccountWide && branchOn(isPositive, countConsumingClusters(row, place))
+  );
   if (!against) return {unchecked: used.length ? {id, label, noun, region: "", demand: null, source} : undefined};
-  const needs = used.map((place) => needOf(row, place, context));
-  const open = needs.filter(({capacity}) => !capacity);
-  const most = open.length ? fullestOf(open, ({demand}) => demand) : undefined;
-  const unchecked = most && {id, label, noun, region: most.id, demand: most.demand, source};
-  const filled = needs.flatMap((need) => (need.capacity ? placeOf(row, need, need.capacity, context) : []));
-  if (!filled.length) return {unchecked};
-  const fullest = fullestOf(filled, ({place}) => place.utilisation);
-  const [remedy, places] = [row.remedy || "ask", filled.map(({place}) => place)];
+
+  const needs = used.map((place) => computeQuotaDemand(row, place, context));
+  const withoutCapacity = needs.filter(({capacity}) => !capacity);
+  const largestUnchecked = withoutCapacity.length ? fullestOf(withoutCapacity, ({demand}) => demand) : undefined;
+  const unchecked = largestUnchecked && {
+    id,
+    label,
+    noun,
+    region: largestUnchecked.id,
+    demand: largestUnchecked.demand,
+    source
+  };
+
+  const compared = needs.flatMap((need) => (need.capacity ? compareWithQuota(row, need, need.capacity, context) : []));
+  if (!compared.length) return {unchecked};
+  const fullest = fullestOf(compared, ({place}) => place.utilisation);
+  const remedy = row.remedy || "ask";
+  const places = compared.map(({place}) => place);
   const quota: QuotaValues = {...fullest.place, id, label, noun, region: fullest.place.id, remedy, places, source};
   return {checked: {quota, filled: fullest.filled}, unchecked};
 }
 
-const isSome = (count: number) => count > 0;
-const takerOf = ({against}: ProviderLimitRow) => against.replace("-per-region", "") as Taker;
+const isPositive = (count: number) => count > 0;
+const getConsumerKind = ({against}: ProviderLimitRow) => against.replace("-per-region", "") as Taker;
 
-/** What takes of a quota: clusters with or without the provider's control plane, or their machines, for calls those that are objects. */
-function countOf(row: ProviderLimitRow, place: Counted, context: SizingContext): Value {
-  const [{id, clusters, machines}, taker] = [place, takerOf(row)];
-  if (taker === "clusters") return clustersOf(row, place);
-  if (taker === "machines") return machines;
-  if (taker === "balancers") {
-    const [own, hosted] = [clustersOf(row, place), hostedClusters(place, context)];
-    if (hosted === null) return own;
+/** Counts the workload cluster units that consume a quota, such as clusters, machines, load balancers or vCPU. */
+function countConsumingUnits(row: ProviderLimitRow, place: QuotaConsumers, context: SizingContext): Value {
+  const {id, clusters, machines} = place;
+  const consumerKind = getConsumerKind(row);
+  if (consumerKind === "clusters") return countConsumingClusters(row, place);
+  if (consumerKind === "machines") return machines;
+  if (consumerKind === "balancers") {
+    const clusterCount = countConsumingClusters(row, place);
+    const hosted = hostedClusters(place, context);
+    if (hosted === null) return clusterCount;
     return figure("API server load balancers", "load balancers")`
-      max(0, {clusters}${own} − {hosted control planes}${hosted})
+      max(0, {clusters}${clusterCount} − {hosted control planes}${hosted})
       + {hosted control planes} × {load balancers per hosted control plane}${eachOf("balancers", context)}`;
   }
+
   const load = computeClusterLoad({id, region: id, clusters, machines}, context);
-  if (taker === "calls") return withMachineObjects(load).machines;
-  const of = taker === "vcpu" ? "Vcpu" : "GiB";
+  if (consumerKind === "calls") return withMachineObjects(load).machines;
+  const sizeKey = consumerKind === "vcpu" ? "Vcpu" : "GiB";
   return figure(`Workload cluster total: ${row.unit}`, row.unit)`
-    {workers}${load.workers} × {worker size}${machineSize(`worker${of}`, context)}
+    {workers}${load.workers} × {worker size}${machineSize(`worker${sizeKey}`, context)}
     + {control plane machines}${load.controlPlaneMachines}
-    × {control plane machine size}${machineSize(`controlPlane${of}`, context)}`;
+    × {control plane machine size}${machineSize(`controlPlane${sizeKey}`, context)}`;
 }
 
-function clustersOf({managed, unit}: ProviderLimitRow, place: Counted): Value {
+function countConsumingClusters({managed, unit}: ProviderLimitRow, place: QuotaConsumers): Value {
   if (!managed) return place.clusters;
   if (managed === "clusters") return place.managed;
   return figure(`Clusters with their own ${unit}`, "clusters", clampedDifference, place.clusters, place.managed);
 }
 
-/** What so many clusters or machines take of a quota; of calls, at each resync. */
-function takenBy(row: ProviderLimitRow, who: string, count: Value, context: SizingContext): Value {
-  const own = context.scenario.quotaEach[row.id];
-  const each =
-    own === undefined ? fromTable(FILE, row, "each") : fromScenario("quotaEach", "Quota usage per unit", row.unit, own);
-  const taken = figure(`${row.limit}: used by ${who}`, row.unit);
-  return takerOf(row) === "calls"
-    ? taken`{calls per machine}${each} × {machines}${count} / (60 × {minutes between resyncs}${resyncMinutes(context)})`
-    : taken`{usage per unit}${each} × {units}${count}`;
+/** Returns the quota that `count` units consume. For an API rate quota, the calls are spread over the sync period. */
+function computeUsage(row: ProviderLimitRow, consumerName: string, count: Value, context: SizingContext): Value {
+  const entered = context.scenario.quotaEach[row.id];
+  const usagePerUnit =
+    entered === undefined
+      ? fromTable(QUOTAS_FILE, row, "each")
+      : fromScenario("quotaEach", "Quota usage per unit", row.unit, entered);
+  const usageFigure = figure(`${row.limit}: used by ${consumerName}`, row.unit);
+  return getConsumerKind(row) === "calls"
+    ? usageFigure`{calls per machine}${usagePerUnit} × {machines}${count} / (60 × {minutes between resyncs}${resyncMinutes(context)})`
+    : usageFigure`{usage per unit}${usagePerUnit} × {units}${count}`;
 }
 
-/** What is taken beside workload clusters: by those that manage them, by every account, and while machines are created. */
-function takenByOthers(row: ProviderLimitRow, place: Counted, context: SizingContext): Value {
-  const isAlike = !row.managed || (row.managed === "clusters") === context.scenario.managedControlPlane;
-  const taker = takerOf(row);
-  const ofManagers = (key: Exclude<keyof ManagersIn, "region">) => place.managers.map((one) => one[key]);
+/** Returns the quota consumed by the management plane, by an empty account, and by machine provisioning. */
+function computeOtherUsage(row: ProviderLimitRow, place: QuotaConsumers, context: SizingContext): Value {
+  const appliesToManagement = !row.managed || (row.managed === "clusters") === context.scenario.managedControlPlane;
+  const consumerKind = getConsumerKind(row);
+  const getManagementTotals = (key: Exclude<keyof RegionalManagementUsage, "region">) =>
+    place.managers.map((usage) => usage[key]);
+
   const isShared =
-    taker === "balancers" && hostedClusters(place, context) !== null && !branchOn(isSome, eachOf("balancers", context));
-  // few machines, and not always Cluster API's
-  const own = isAlike && taker !== "calls" ? ofManagers(taker === "balancers" ? "clusters" : taker) : [];
-  const counts = isShared ? [...own, ...ofManagers("clusters")] : own;
-  const all = () => sumValues("Management plane units counted toward the quota", "", counts);
-  const parts = [
-    ...(counts.length ? [takenBy(row, "management clusters", all(), context)] : []),
-    ...(row.taken === null ? [] : [fromTable(FILE, row, "taken")]),
-    ...(row.creating === null ? [] : [callsToCreate(row, context)])
+    consumerKind === "balancers" &&
+    hostedClusters(place, context) !== null &&
+    !branchOn(isPositive, eachOf("balancers", context));
+  // The management plane's API calls are ignored: it has few machines, and Cluster API may not manage them.
+  const managementUnits =
+    appliesToManagement && consumerKind !== "calls"
+      ? getManagementTotals(consumerKind === "balancers" ? "clusters" : consumerKind)
+      : [];
+  const counts = isShared ? [...managementUnits, ...getManagementTotals("clusters")] : managementUnits;
+  const sumUnits = () => sumValues("Management plane units counted toward the quota", "", counts);
+
+  const usages = [
+    ...(counts.length ? [computeUsage(row, "management clusters", sumUnits(), context)] : []),
+    ...(row.taken === null ? [] : [fromTable(QUOTAS_FILE, row, "taken")]),
+    ...(row.creating === null ? [] : [computeProvisioningCallRate(row, context)])
   ];
-  if (!parts.length) return fromScenario("priceBook", "No usage outside workload clusters", row.unit, 0);
-  return sumValues(`${row.limit}: other usage`, row.unit, parts);
+  if (!usages.length) return fromScenario("priceBook", "No usage outside workload clusters", row.unit, 0);
+  return sumValues(`${row.limit}: other usage`, row.unit, usages);
 }
 
-/** Calls while as many machines are created as the provider makes at once. */
-function callsToCreate(row: ProviderLimitRow, context: SizingContext): Value {
+/** Returns the provider API calls per second while machines are being created at full concurrency. */
+function computeProvisioningCallRate(row: ProviderLimitRow, context: SizingContext): Value {
   const minutes = estimateIn("rollout/constants.csv", context.catalog.rolloutConstants, "node-add").likely;
   return figure(`${row.limit}: used during provisioning`, row.unit)`
-    {calls per machine}${fromTable(FILE, row, "creating")} × {concurrency}${paceOf(context).atOnce}
+    {calls per machine}${fromTable(QUOTAS_FILE, row, "creating")} × {concurrency}${paceOf(context).atOnce}
     / (60 × {minutes per machine}${minutes})`;
 }
 
-/** What is needed in a place, and the quota there: that entered for the region, for all of them, or the provider's. */
-function needOf(row: ProviderLimitRow, place: Counted, context: SizingContext) {
-  const {quota} = context.scenario;
-  const count = countOf(row, place, context);
-  const [own, others] = [takenBy(row, "workload clusters", count, context), takenByOthers(row, place, context)];
-  const demand = figure(`${row.limit}: required${place.id && ` in ${place.id}`}`, row.unit, sum, own, others);
-  const entered = quota[`${row.id}@${place.id}`] ?? quota[row.id];
-  const byDefault = row.value === null ? undefined : fromTable(FILE, row, "value");
-  const capacity =
-    entered === undefined ? byDefault : fromScenario("quota", `Your quota for ${row.unit}`, row.unit, entered);
-  const clusters = takerOf(row) === "clusters" ? count : place.clusters;
-  return {id: place.id, own, others, demand, capacity, clusters, isEntered: entered !== undefined};
+/** The demand on a quota in one region or account. */
+interface QuotaDemand {
+  readonly id: string;
+  readonly workloadUsage: Value;
+  readonly otherUsage: Value;
+  readonly demand: Value;
+  /** The size of the quota, or `undefined` if the user entered none and the provider has no default. */
+  readonly capacity: Value | undefined;
+  readonly clusters: Value;
+  readonly isEntered: boolean;
 }
 
-/** Each cluster is taken to need as much as the others. */
-function placeOf(
+/** Returns the demand on a quota and its size: the value entered for the region or for all regions, or the default. */
+function computeQuotaDemand(row: ProviderLimitRow, place: QuotaConsumers, context: SizingContext): QuotaDemand {
+  const {quota} = context.scenario;
+  const count = countConsumingUnits(row, place, context);
+  const workloadUsage = computeUsage(row, "workload clusters", count, context);
+  const otherUsage = computeOtherUsage(row, place, context);
+  const label = `${row.limit}: required${place.id && ` in ${place.id}`}`;
+  const demand = figure(label, row.unit, sum, workloadUsage, otherUsage);
+
+  const entered = quota[`${row.id}@${place.id}`] ?? quota[row.id];
+  const byDefault = row.value === null ? undefined : fromTable(QUOTAS_FILE, row, "value");
+  const capacity =
+    entered === undefined ? byDefault : fromScenario("quota", `Your quota for ${row.unit}`, row.unit, entered);
+  const clusters = getConsumerKind(row) === "clusters" ? count : place.clusters;
+  return {id: place.id, workloadUsage, otherUsage, demand, capacity, clusters, isEntered: entered !== undefined};
+}
+
+/**
+ * Compares demand with a quota. To find the first cluster that exceeds it, all clusters are assumed to use equal
+ * amounts.
+ */
+function compareWithQuota(
   row: ProviderLimitRow,
-  need: ReturnType<typeof needOf>,
+  need: QuotaDemand,
   capacity: Value,
   {scenario, catalog}: SizingContext
 ) {
-  const {id, own, others, demand, clusters, isEntered} = need;
+  const {id, workloadUsage, otherUsage, demand, clusters, isEntered} = need;
   const name = `${row.limit}${id && ` in ${id}`}`;
-  const utilisation = figure(`Utilization: ${name}`, "ratio", share, demand, capacity);
-  const status = statusAt(representativeNumber(utilisation), tightFrom(scenario, catalog));
-  const endsAt = branchOn(isSome, own)
+  const utilization = figure(`Utilization: ${name}`, "ratio", share, demand, capacity);
+  const status = statusAt(representativeNumber(utilization), tightFrom(scenario, catalog));
+
+  const endsAt = branchOn(isPositive, workloadUsage)
     ? figure(`First cluster to exceed the quota: ${name}`, "")`
-      max(0, floor(({quota}${capacity} − {other usage}${others}) × {clusters}${clusters}
-      / {workload cluster usage}${own})) + 1`
+      max(0, floor(({quota}${capacity} − {other usage}${otherUsage}) × {clusters}${clusters}
+      / {workload cluster usage}${workloadUsage})) + 1`
     : fromScenario("quotaEach", "Never reached: clusters do not use this quota", "", fields.clusters.max + 1);
-  const left = representativeNumber(capacity) - representativeNumber(others);
+
+  const remaining = representativeNumber(capacity) - representativeNumber(otherUsage);
   return {
-    place: {id, demand, capacity, isEntered, utilisation, status, endsAt},
-    /** Of what is left for workload clusters. */
-    filled: left > 0 ? representativeNumber(own) / left : Number.MAX_VALUE
+    place: {id, demand, capacity, isEntered, utilisation: utilization, status, endsAt},
+    /** The share that workload clusters use of the quota that remains after other usage. */
+    filled: remaining > 0 ? representativeNumber(workloadUsage) / remaining : Number.MAX_VALUE
   };
 }
 
-/** A provider's manager may not wait longer than a rule of its own allows, whatever the others do. */
+/** Returns the provider manager's sync period in minutes. Some providers cap it below the scenario's sync period. */
 function resyncMinutes({scenario, input, rule}: SizingContext): Value {
   const {syncPeriodRule, manager} = factsOf(scenario.provider);
   if (!syncPeriodRule) return input("syncPeriodMin");
@@ -275,42 +340,51 @@ function resyncMinutes({scenario, input, rule}: SizingContext): Value {
     min(${rule(syncPeriodRule)}, ${input("syncPeriodMin")})`;
 }
 
-export const quotasOver = <Q extends {readonly status: Status}>(quotas: readonly Q[]) =>
+export const quotasOver = <Q extends {readonly status: Status}>(quotas: readonly Q[]): Q[] =>
   quotas.filter(({status}) => status === "over");
 
-/** "look" is for a quota without a number. */
+/** A quota that needs action. The remedy "look" means that its size is unknown and the user should look it up. */
 export interface Needed extends Pick<Quota, "noun" | "capacity" | "isEntered" | "region" | "demand"> {
   readonly remedy: Quota["remedy"] | "look";
 }
 
-type Placed = Pick<Scenario, "provider" | "regions" | "syncPeriodMin">;
+type QuotaScenario = Pick<Scenario, "provider" | "regions" | "syncPeriodMin">;
 
 /**
- * All that a fleet needs more of than it has, each at the place that needs most. What is asked for is one request. The quota
- * that takes most accounts stands for all that take some: with so many there is enough of the others.
+ * Describes how to resolve quota shortfalls, with one sentence per region and remedy. Of the quotas that require more
+ * accounts, only the one that requires the most is mentioned, because that many accounts also satisfy the others.
  */
-export function quotasText(quotas: readonly Needed[], scenario: Placed, catalog: Catalog): string {
+export function quotasText(quotas: readonly Needed[], scenario: QuotaScenario, catalog: Catalog): string {
   const accounts = quotas.filter(({remedy}) => remedy === "account");
-  const most = greatest(accounts, ({demand, capacity}) => demand / capacity);
-  const said = quotas.filter((quota) => quota.remedy !== "account" || quota === most);
+  const mostAccounts = greatest(accounts, ({demand, capacity}) => demand / capacity);
+  const mentioned = quotas.filter((quota) => quota.remedy !== "account" || quota === mostAccounts);
+
   const requests = Array.from(
-    group(said, (quota) => `${fillingsOf(quota, scenario).region || ""}/${quota.remedy}`),
-    ([, alike]) => {
-      const [first] = alike as [Needed, ...Needed[]];
+    group(mentioned, (quota) => `${buildMessageParams(quota, scenario).region || ""}/${quota.remedy}`),
+    ([, shortfalls]) => {
+      const [first] = shortfalls as [Needed, ...Needed[]];
       const needed = formatList(
-        alike.map((quota) => formatMessage(catalog, "quota/needed", fillingsOf(quota, scenario)))
+        shortfalls.map((quota) => formatMessage(catalog, "quota/needed", buildMessageParams(quota, scenario)))
       );
-      return formatMessage(catalog, `quota/${first.remedy}`, {...fillingsOf(first, scenario), needed});
+      return formatMessage(catalog, `quota/${first.remedy}`, {...buildMessageParams(first, scenario), needed});
     }
   );
   return requests.join(". ");
 }
 
-function fillingsOf({noun, capacity, isEntered, demand, region}: Needed, scenario: Placed): MessageParams {
+function buildMessageParams(
+  {noun, capacity, isEntered, demand, region}: Needed,
+  scenario: QuotaScenario
+): MessageParams {
   const {holder = "account", askedOf = "the provider"} = factsOf(scenario.provider).quotas ?? {};
   const isNamed = scenario.regions.length > 1 || region !== fields.regions.default[0]?.name;
   return {
-    ...{noun, capacity, isEntered, holder, askedOf, region: isNamed && region},
+    noun,
+    capacity,
+    isEntered,
+    holder,
+    askedOf,
+    region: isNamed && region,
     demand: Math.ceil(demand),
     accounts: Math.ceil(demand / capacity),
     minutes: Math.ceil((scenario.syncPeriodMin * demand) / capacity)

@@ -1,3 +1,6 @@
+// Sizes a whole fleet and exposes the results, such as the BOM, totals and limits, as lazy properties. This is the
+// entry point of sizing; see docs/contributing/fleet-sizing.md.
+
 import {greatest} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
 import {type LimitClass, tierIds} from "../../catalog/vocabulary.js";
@@ -28,6 +31,7 @@ import type {Management} from "../placement/placement.js";
 import {managementHeadroom, type RoomToGrow} from "./management-headroom.js";
 import {type ManagedFleet, managedFleet} from "./subfleets.js";
 
+/** The sizing results of a plan, before prices, quotas and notices are added. */
 export interface FiguresValues {
   readonly schema: "headroom.plan/2";
   readonly dataVersion: string;
@@ -35,68 +39,78 @@ export interface FiguresValues {
   readonly tier: FleetTier;
   readonly management: Management;
   readonly bill: readonly BillLineValues[];
-  /** What runs on the management clusters; by the guide nobody says. */
+  /** The components that run on the management clusters. It is absent when the guide alone sizes the plan. */
   readonly platform?: PlannedPlatform;
   readonly totals: Totals;
-  /** The totals of the plan by the guide alone and of that by the demand alone, whatever the basis. */
+  /** The hardware totals under the guide's sizing and under calculated sizing, regardless of the plan's basis. */
   readonly bases: Readonly<Record<SizingBasis, Totals>>;
   readonly demand: {
     readonly fleet: FleetDemand;
     readonly managementClusters: readonly DemandValues[];
     readonly canary?: DemandValues;
   };
-  /** Each limit once, at the management cluster nearest to it; the highest utilisation first. */
+  /** Each limit, for the management cluster closest to it, sorted by descending utilization. */
   readonly limits: readonly LimitValues[];
+  /** The ID of the limit with the highest utilization. */
   readonly binding: string;
+  /** The number of management clusters that each class of limits requires. */
   readonly needed: Readonly<Record<LimitClass, NeededClusters>>;
   readonly room: RoomToGrow;
-  /** Targets of the largest management cluster: the one with the highest table, then the most clusters. */
+  /** The performance targets of the largest management cluster, ranked by guide table and then by cluster count. */
   readonly targets: readonly TargetValues[];
 }
 
+/** The sizing results of a plan, with plain numbers. */
 export type Figures = Evaluated<FiguresValues>;
 
 type SizingBasis = "guide" | "demand";
 
+/** The sizing results of a fleet, with the intermediate state that notices need. */
 export interface FleetSizing {
   readonly figures: FiguresValues;
-  /** The bills by the guide alone and by the demand alone, made when asked for: draws of a plan never ask. */
+  /**
+   * The BOMs under the guide's sizing and under calculated sizing. They are lazy, because simulations never need them.
+   */
   readonly bills: Readonly<Record<SizingBasis, () => readonly BillLineValues[]>>;
   readonly sized: readonly SizedManagementCluster[];
   readonly subfleets: ManagedFleet["subfleets"];
   readonly context: SizingContext;
 }
 
+/**
+ * Sizes the management plane of a fleet. The cluster count is solved immediately, and other results on first access.
+ */
 export function sizeFleet(scenario: Scenario, catalog: Catalog): FleetSizing {
   const context = createSizingContext(scenario, catalog);
   const managed = managedFleet(context);
   const {management, sized} = managed;
-  const demand = demandIn(managed);
-  const bill = lazy(() => buildBill(managed, demand, (one) => one.rowsWithDisks()));
-  const billBy = (basis: SizingBasis) =>
-    basis === scenario.basis ? bill : lazy(() => sizesBy({...scenario, basis}, catalog));
-  const bills = {guide: billBy("guide"), demand: billBy("demand")};
+  const demand = collectDemand(managed);
+
+  const bill = lazy(() => buildBill(managed, demand, (cluster) => cluster.rowsWithDisks()));
+  const getBillForBasis = (basis: SizingBasis) =>
+    basis === scenario.basis ? bill : lazy(() => buildBillWithoutDiskWrites({...scenario, basis}, catalog));
+  const bills = {guide: getBillForBasis("guide"), demand: getBillForBasis("demand")};
   const limits = lazy(() =>
     limitsOf(
       sized.map(({part: {id, region}, uses}) => ({id, region, uses: uses()})),
       context
     )
   );
-  const known = {
+
+  const eager = {
     schema: "headroom.plan/2",
     dataVersion: catalog.version,
     scenario,
     tier: tierOf(context),
     management
   } as const;
-  const figures: FiguresValues = defineLazyProperties(known, {
+  const figures: FiguresValues = defineLazyProperties(eager, {
     bill,
     ...(traitsOf(scenario).hasPlatform && {
       platform: () => plannedPlatform(sized.concat(managed.canary ?? []), context)
     }),
-    totals: () => totalsOf(bill()),
-    bases: () =>
-      defineLazyProperties({}, {guide: () => totalsOf(bills.guide()), demand: () => totalsOf(bills.demand())}),
+    totals: () => sumBill(bill()),
+    bases: () => defineLazyProperties({}, {guide: () => sumBill(bills.guide()), demand: () => sumBill(bills.demand())}),
     demand: () => demand,
     limits,
     binding: () => limits()[0]?.id ?? "",
@@ -107,8 +121,8 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): FleetSizing {
   return {figures, sized, subfleets: managed.subfleets, bills, context};
 }
 
-function demandIn({sized, canary}: ManagedFleet): FiguresValues["demand"] {
-  const managementClusters = lazy(() => sized.map((one) => one.demand()));
+function collectDemand({sized, canary}: ManagedFleet): FiguresValues["demand"] {
+  const managementClusters = lazy(() => sized.map((cluster) => cluster.demand()));
   return defineLazyProperties(
     {},
     {fleet: () => fleetDemand(managementClusters()), managementClusters, ...(canary && {canary: canary.demand})}
@@ -116,44 +130,59 @@ function demandIn({sized, canary}: ManagedFleet): FiguresValues["demand"] {
 }
 
 function buildBill(
-  {management, parts, sized, context, canary}: ManagedFleet,
+  {management, parts: fleetShares, sized, context, canary}: ManagedFleet,
   demand: FiguresValues["demand"],
-  rowsOf: (one: SizedManagementCluster) => readonly (BillLineSpec & DiskWrites)[]
+  getRows: (cluster: SizedManagementCluster) => readonly (BillLineSpec & DiskWrites)[]
 ): BillLineValues[] {
-  const own = sized.concat(canary ?? []).flatMap((one) => {
-    const {id, region} = one.part;
-    return rowsOf(one).map((row) => ({id: `${id}-${row.role}`, region, managementCluster: id, ...row}));
+  const clusterLines = sized.concat(canary ?? []).flatMap((cluster) => {
+    const {id, region} = cluster.part;
+    return getRows(cluster).map((row) => ({id: `${id}-${row.role}`, region, managementCluster: id, ...row}));
   });
-  const layers = basisOf(context).layers({management, parts, demand: () => demand.fleet}, context);
-  return [...own, ...layers.map((line) => withEtcdTargets(line, management.clusters, context))];
+
+  const globalLines = basisOf(context).layers({management, parts: fleetShares, demand: () => demand.fleet}, context);
+  return [...clusterLines, ...globalLines.map((line) => withEtcdTargets(line, management.clusters, context))];
 }
 
-/** The bill of another plan without what its disks have to do, for which the guide would need a demand. */
-function sizesBy(scenario: Scenario, catalog: Catalog): BillLineValues[] {
+/** Returns a scenario's BOM without disk write requirements, which would force a guide plan to estimate demand. */
+function buildBillWithoutDiskWrites(scenario: Scenario, catalog: Catalog): BillLineValues[] {
   const managed = managedFleet(createSizingContext(scenario, catalog));
-  return buildBill(managed, demandIn(managed), (one) => one.rows().map((row) => ({...row, ...noWrites})));
+  return buildBill(managed, collectDemand(managed), (cluster) => cluster.rows().map((row) => ({...row, ...noWrites})));
 }
 
+/** Returns the largest management cluster, ranked by guide table, then workload clusters, then machines. */
 export function largestPart(sized: readonly SizedManagementCluster[]): SizedManagementCluster | undefined {
   const rank = ({table}: SizedManagementCluster) => tierIds.indexOf(table.tier);
-  const more = (a: Value, b: Value) => representativeNumber(a) - representativeNumber(b);
+  const compare = (a: Value, b: Value) => representativeNumber(a) - representativeNumber(b);
   return greatest(
     sized,
-    (a, b) => rank(a) - rank(b) || more(a.part.clusters, b.part.clusters) || more(a.part.machines, b.part.machines)
+    (a, b) =>
+      rank(a) - rank(b) || compare(a.part.clusters, b.part.clusters) || compare(a.part.machines, b.part.machines)
   );
 }
 
-export type Totals = ReturnType<typeof totalsOf>;
+/** The hardware totals of a BOM. */
+export interface Totals {
+  readonly nodes: Range<Value>;
+  readonly vcpu: Range<Value>;
+  readonly memoryGiB: Range<Value>;
+  readonly storageGB: Range<Value>;
+  readonly objectTB: Range<Value>;
+}
 
-function totalsOf(bill: readonly BillLineValues[]) {
-  const total = (label: string, unit: string, of: (line: BillLineValues) => Range<Value> | undefined): Range<Value> => {
-    const found = bill.flatMap((line) => {
-      const range = of(line);
+function sumBill(bill: readonly BillLineValues[]): Totals {
+  const total = (
+    label: string,
+    unit: string,
+    getRange: (line: BillLineValues) => Range<Value> | undefined
+  ): Range<Value> => {
+    const ranges = bill.flatMap((line) => {
+      const range = getRange(line);
       return range ? [withLocation(line.id, range)] : [];
     });
-    if (!found.length) return fixedRange(fromScenario("layout", `${label}: none in this layout`, unit, 0));
-    return sumValues(label, unit, found);
+    if (!ranges.length) return fixedRange(fromScenario("layout", `${label}: none in this layout`, unit, 0));
+    return sumValues(label, unit, ranges);
   };
+
   return {
     nodes: total("Nodes", "nodes", ({nodes}) => nodes),
     vcpu: total("vCPU", "vCPU", (line) => line.total.vcpu),
@@ -163,14 +192,18 @@ function totalsOf(bill: readonly BillLineValues[]) {
   };
 }
 
-/** An etcd above the management clusters keeps them and not the fleet: it asks for what that of a small fleet does. */
+/**
+ * Adds disk targets to a global tier etcd. It stores only the management clusters, so the Small tier's targets apply.
+ */
 function withEtcdTargets(line: BillLineValues, managementClusters: Value, context: SizingContext): BillLineValues {
   if (!line.hostsEtcd) return line;
   return {...line, ...etcdWrites(knownTargets("small", managementClusters, context), context)};
 }
 
-/** By the guide from the large tier on, where S001's action plan deploys it without a line of its own. */
+/**
+ * Returns whether a plan includes Thanos. From the Large tier on, the guide (S001) deploys it even without a BOM line.
+ */
 export function usesThanos({scenario, tier, bill}: Pick<Figures, "scenario" | "tier" | "bill">): boolean {
-  const isOfGuide = traitsOf(scenario).byTier && tier.id !== "small" && tier.id !== "medium";
-  return isOfGuide || bill.some(({role}) => role === "thanos-query" || role === "central-observability");
+  const isImpliedByGuide = traitsOf(scenario).byTier && tier.id !== "small" && tier.id !== "medium";
+  return isImpliedByGuide || bill.some(({role}) => role === "thanos-query" || role === "central-observability");
 }

@@ -1,3 +1,5 @@
+// Solves the management cluster count of each subfleet, then merges the subfleets and adds the canary.
+
 import {greatestIndex, leastIndex, sum} from "d3-array";
 import {sumOver, sumValues} from "../../engine/common-formulas.js";
 import {lazy, numberOf, withLocation} from "../../engine/value.js";
@@ -10,46 +12,65 @@ import {demandAt} from "../demand/demand.js";
 import {type ManagedRegion, type Management, placeManagementClusters, splitFleet} from "../placement/placement.js";
 import {type SizedSubfleet, solveClusterCount, withFields} from "./cluster-count.js";
 
+/** All management clusters of a fleet, sized and numbered across its subfleets. */
 export interface ManagedFleet extends Omit<SizedSubfleet, "management"> {
   readonly management: Management;
-  /** Each part of the fleet that has management clusters of its own; without environments the whole. */
+  /** The subfleets that have separate management clusters. An unsplit fleet has exactly one. */
   readonly subfleets: readonly SizedSubfleet[];
   readonly canary: SizedManagementCluster | undefined;
 }
 
-/** The management clusters of a fleet: for each environment as many as it takes, and the canary beside the first. */
+/** Sizes the management clusters of every subfleet. A canary, if any, goes in the first management cluster's region. */
 export function managedFleet(context: SizingContext): ManagedFleet {
   const {scenario} = context;
-  const named = subfleetsOf(context);
-  const subfleets = isSplit(scenario) ? settledEach(named, scenario) : [solveClusterCount(context)];
+  const definitions = subfleetsOf(context);
+  const subfleets = isSplit(scenario) ? solveEachSubfleet(definitions, scenario) : [solveClusterCount(context)];
   const {management, parts, sized} = isSplit(scenario)
-    ? joined(subfleets, named, scenario)
+    ? mergeSubfleets(subfleets, definitions, scenario)
     : (subfleets[0] as SizedSubfleet);
   if (!hasCanary(scenario)) return {management, parts, sized, context, subfleets, canary: undefined};
-  const [own, region] = [canaryContext(context), parts[0]?.region ?? ""];
-  const part = {id: "canary", region, clusters: own.input("clusters"), machines: own.input("machines")};
-  const [canary] = sizeManagementClusters([part], placeManagementClusters(own), own);
+
+  const canarySizingContext = canaryContext(context);
+  const region = parts[0]?.region ?? "";
+  const fleetShare = {
+    id: "canary",
+    region,
+    clusters: canarySizingContext.input("clusters"),
+    machines: canarySizingContext.input("machines")
+  };
+  const [canary] = sizeManagementClusters(
+    [fleetShare],
+    placeManagementClusters(canarySizingContext),
+    canarySizingContext
+  );
   return {management: {...management, canary: region}, parts, sized, context, subfleets, canary};
 }
 
 /**
- * A number that is set is that of all environments together, of which each has one at least. They start from what they ask
- * for; one more goes where each manages most, and one less where that leaves each the least.
+ * Solves each subfleet. A fixed management cluster count is the total for all subfleets, and each gets at least one.
+ * Starting from the counts that they require, clusters are added to the most loaded subfleet, or removed where that
+ * leaves the lowest load, until the total matches.
  */
-function settledEach(subfleets: readonly Subfleet[], {managementClusters: set, layout}: Scenario): SizedSubfleet[] {
-  const asked = subfleets.map(({context}) => solveClusterCount(context));
-  if (set === "auto" || layout === "single" || layout === "sharded") return asked;
-  const countsOf = (all: readonly SizedSubfleet[]) => all.map(({management}) => numberOf(management.clusters));
-  const isTooMany = layout !== "auto" && sum(countsOf(asked)) > set;
-  const counts = countsOf(
-    isTooMany ? subfleets.map(({context}) => solveClusterCount(withFields(context, {layout: "auto"}))) : asked
+function solveEachSubfleet(
+  subfleets: readonly Subfleet[],
+  {managementClusters: fixedCount, layout}: Scenario
+): SizedSubfleet[] {
+  const required = subfleets.map(({context}) => solveClusterCount(context));
+  if (fixedCount === "auto" || layout === "single" || layout === "sharded") return required;
+
+  const getCounts = (solved: readonly SizedSubfleet[]) => solved.map(({management}) => numberOf(management.clusters));
+  const isTooMany = layout !== "auto" && sum(getCounts(required)) > fixedCount;
+  const counts = getCounts(
+    isTooMany ? subfleets.map(({context}) => solveClusterCount(withFields(context, {layout: "auto"}))) : required
   );
-  const loadsWith = (more: number) =>
-    subfleets.map(({context}, index) => context.scenario.clusters / ((counts[index] ?? 1) + more));
-  const change = (index: number | undefined, by: number) =>
-    counts.splice(index ?? 0, 1, (counts[index ?? 0] ?? 1) + by);
-  while (sum(counts) < set) change(greatestIndex(loadsWith(0)), 1);
-  while (sum(counts) > Math.max(set, counts.length)) change(leastIndex(loadsWith(-1)), -1);
+
+  const clustersPerManager = (added: number) =>
+    subfleets.map(({context}, index) => context.scenario.clusters / ((counts[index] ?? 1) + added));
+  const change = (index: number | undefined, delta: number) =>
+    counts.splice(index ?? 0, 1, (counts[index ?? 0] ?? 1) + delta);
+  while (sum(counts) < fixedCount) change(greatestIndex(clustersPerManager(0)), 1);
+  while (sum(counts) > Math.max(fixedCount, counts.length)) change(leastIndex(clustersPerManager(-1)), -1);
+
   return subfleets.map(({context}, index) => {
     const managementClusters = counts[index] ?? 1;
     return solveClusterCount(
@@ -58,44 +79,57 @@ function settledEach(subfleets: readonly Subfleet[], {managementClusters: set, l
   });
 }
 
-/** The management clusters of all environments, numbered through. The layout is the first that has several of them. */
-function joined(
-  all: readonly SizedSubfleet[],
-  named: readonly Subfleet[],
+/** Merges subfleets and numbers their management clusters consecutively. The first non-single layout is reported. */
+function mergeSubfleets(
+  solved: readonly SizedSubfleet[],
+  definitions: readonly Subfleet[],
   scenario: Scenario
 ): Omit<SizedSubfleet, "context"> {
   let numbered = 0;
-  const environments = all.map(({management: {layout, regions}, parts, context: {input}}, index) => ({
-    name: named[index]?.name ?? "",
+  const environments = solved.map(({management: {layout, regions}, parts, context: {input}}, index) => ({
+    name: definitions[index]?.name ?? "",
     workloadClusters: input("clusters"),
     machines: input("machines"),
     layout,
     ids: parts.map(() => `mc${++numbered}`),
     regions
   }));
-  const placed = environments.flatMap(({name: id, regions}) => regions.map((region) => ({...region, id})));
+
+  const subfleetRegions = environments.flatMap(({name: id, regions}) => regions.map((region) => ({...region, id})));
   const regions = scenario.regions.map(({name}): ManagedRegion => {
-    const here = placed.filter((region) => region.name === name);
+    const inRegion = subfleetRegions.filter((region) => region.name === name);
     return {
       name,
-      managementClusters: sumOver(`Management clusters in ${name}`, "clusters", here, (one) => one.managementClusters),
-      workloadClusters: sumOver(`Workload clusters in ${name}`, "clusters", here, (one) => one.workloadClusters),
-      machines: sumOver(`Machines in ${name}`, "machines", here, (one) => one.machines),
-      managedFrom: (here.find(({managedFrom}) => managedFrom === name) ?? here[0])?.managedFrom ?? name
+      managementClusters: sumOver(
+        `Management clusters in ${name}`,
+        "clusters",
+        inRegion,
+        (entry) => entry.managementClusters
+      ),
+      workloadClusters: sumOver(
+        `Workload clusters in ${name}`,
+        "clusters",
+        inRegion,
+        (entry) => entry.workloadClusters
+      ),
+      machines: sumOver(`Machines in ${name}`, "machines", inRegion, (entry) => entry.machines),
+      managedFrom: (inRegion.find(({managedFrom}) => managedFrom === name) ?? inRegion[0])?.managedFrom ?? name
     };
   });
+
   const parts = splitFleet({regions, environments});
-  const sized = all
-    .flatMap((one) => one.sized)
-    .map((one, index) => {
-      const part = parts[index] ?? one.part;
-      return {...one, part, demand: lazy(() => demandAt(one.demand(), part))};
+  const sized = solved
+    .flatMap((entry) => entry.sized)
+    .map((entry, index) => {
+      const fleetShare = parts[index] ?? entry.part;
+      return {...entry, part: fleetShare, demand: lazy(() => demandAt(entry.demand(), fleetShare))};
     });
-  const each = all.map(({management}) => management);
-  const {layout, shards} = each.find((one) => one.layout !== "single") ?? (each[0] as Management);
-  const counts = each.map(({clusters}, index) => withLocation(named[index]?.name ?? "", clusters));
+
+  const placements = solved.map(({management}) => management);
+  const {layout, shards} = placements.find((entry) => entry.layout !== "single") ?? (placements[0] as Management);
+  const counts = placements.map(({clusters}, index) => withLocation(definitions[index]?.name ?? "", clusters));
   const clusters = sumValues("Management clusters in all environments", "clusters", counts);
   const sizedAs = tablesOf(sized.map(({table}) => table));
-  const raised = each.some((one) => one.raised);
+  const raised = placements.some((entry) => entry.raised);
   return {management: {layout, clusters, regions, raised, shards, sizedAs, environments}, parts, sized};
 }

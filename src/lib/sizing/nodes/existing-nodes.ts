@@ -1,3 +1,5 @@
+// Reads the nodes of an existing management cluster from the scenario and converts them to BOM lines.
+
 import {fixedRange} from "../../engine/estimates.js";
 import type {Evaluated} from "../../engine/value.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
@@ -6,6 +8,7 @@ import {withTotals} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {eachColumn} from "../base/guide.js";
 
+/** The control plane nodes or the workers of an existing management cluster. Sizes are per node. */
 export interface OwnNodes {
   readonly nodes: number;
   readonly role: "control-plane" | "worker";
@@ -14,21 +17,22 @@ export interface OwnNodes {
   readonly storageGB: number;
 }
 
-export function ownNodesOf({ownNodes: own}: Pick<Scenario, "ownNodes">): OwnNodes[] {
-  const size = (role: OwnNodes["role"], nodes = 0, vcpu = 0, memoryGiB = 0): OwnNodes[] =>
+/** Returns the existing node groups for which the scenario gives a node count, vCPU and memory. */
+export function ownNodesOf({ownNodes: existing}: Pick<Scenario, "ownNodes">): OwnNodes[] {
+  const toGroup = (role: OwnNodes["role"], nodes = 0, vcpu = 0, memoryGiB = 0): OwnNodes[] =>
     nodes && vcpu && memoryGiB ? [{nodes, role, vcpu, memoryGiB, storageGB: 0}] : [];
   return [
-    ...size("control-plane", own.controlPlanes, own.controlPlaneVcpu, own.controlPlaneGiB),
-    ...size("worker", own.workers, own.workerVcpu, own.workerGiB)
+    ...toGroup("control-plane", existing.controlPlanes, existing.controlPlaneVcpu, existing.controlPlaneGiB),
+    ...toGroup("worker", existing.workers, existing.workerVcpu, existing.workerGiB)
   ];
 }
 
-export function rowOf(own: OwnNodes): Evaluated<BillLineSpec> {
-  const isControlPlane = own.role === "control-plane";
+export function rowOf(existing: OwnNodes): Evaluated<BillLineSpec> {
+  const isControlPlane = existing.role === "control-plane";
   const row = {role: isControlPlane ? "control-plane" : "platform", hostsEtcd: isControlPlane} as const;
-  const from = {storageClass: "", basis: "demand", source: "headroom"} as const;
-  const sizes = eachColumn((column) => fixedRange(own[column]));
+  const provenance = {storageClass: "", basis: "demand", source: "headroom"} as const;
+  const sizes = eachColumn((column) => fixedRange(existing[column]));
   return evaluateAsNumbers(() =>
-    withTotals({...row, component: isControlPlane ? "Control plane" : "Workers", ...from}, sizes, sizes.nodes)
+    withTotals({...row, component: isControlPlane ? "Control plane" : "Workers", ...provenance}, sizes, sizes.nodes)
   );
 }

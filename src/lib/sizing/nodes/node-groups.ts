@@ -1,3 +1,6 @@
+// Assembles the node groups of one management cluster into BOM lines, combining calculated sizes with those from the
+// guide, the platform vendor and benchmarks.
+
 import type {MakerSize, PlatformUse} from "../../catalog/platform-schemas.js";
 import {priceFile} from "../../catalog/price-books.js";
 import type {PlatformId, Role} from "../../catalog/vocabulary.js";
@@ -48,13 +51,14 @@ import {
   workerSizes
 } from "./node-sizes.js";
 
-const isAtMost = (less: number, more: number) => less <= more;
+const isAtMost = (lower: number, upper: number) => lower <= upper;
 
-type Asked = Pick<BillLineSpec, "role" | "component" | "hostsEtcd">;
+type NodeGroupIdentity = Pick<BillLineSpec, "role" | "component" | "hostsEtcd">;
 
 /**
- * What a management cluster needs by demand alone. What has no nodes of its own stands on the control plane, as kubeadm's
- * etcd does, or on the workers. No row is below what the maker of the platform says of its nodes, or what was measured.
+ * Returns the BOM lines of a management cluster under calculated sizing. Without dedicated nodes, etcd runs on the
+ * control plane, as in kubeadm, and other tiers run on the workers. No line is smaller than the platform vendor's
+ * published size or the platform's measured usage.
  */
 export function sizeNodeGroupsByDemand(
   demand: DemandValues,
@@ -65,43 +69,53 @@ export function sizeNodeGroupsByDemand(
   const members = etcdMembersOf(context);
   const platform = resolvePlatform(context);
   const {label, source} = platform.row;
-  const rowOf = (row: Asked, sizes: (site: NodeSizingInput) => Sizes) =>
-    sizedByDemand({...row, storageClass: "SSD"}, sizes({row, demand, context, largest, dedicated}));
-  const onServers = isOnServers(platform, context);
+  const buildLine = (row: NodeGroupIdentity, sizes: (group: NodeSizingInput) => Sizes) =>
+    buildCalculatedLine({...row, storageClass: "SSD"}, sizes({row, demand, context, largest, dedicated}));
+
+  const runsOnControlPlane = isPlatformOnControlPlane(platform, context);
   const hostsEtcd = !dedicated.etcd;
   const withEtcd = hostsEtcd ? ["Control plane", "etcd"] : ["Control plane"];
-  const component = onServers ? formatList([...withEtcd, label]) : withEtcd.join(" with ");
+  const component = runsOnControlPlane ? formatList([...withEtcd, label]) : withEtcd.join(" with ");
   const controlPlane = {role: "control-plane", component, hostsEtcd} as const;
-  const hasOwnNodes = dedicated.etcd || dedicated.observability || dedicated.controllers;
-  const everything = {...controlPlane, component: `Control plane, etcd and ${label}`};
-  const few = !hasOwnNodes && smallFleetSizes({row: everything, demand, context, largest, dedicated}, platform);
-  if (few) return [{...rowOf(everything, () => few), unsharedVcpu: context.rule("node-vcpu-floor")}];
-  const servers = (site: NodeSizingInput) => controlPlaneSizes(site, hostsEtcd ? members : undefined);
+
+  const hasDedicatedNodes = dedicated.etcd || dedicated.observability || dedicated.controllers;
+  const allInOne = {...controlPlane, component: `Control plane, etcd and ${label}`};
+  const allInOneSize =
+    !hasDedicatedNodes && smallFleetSizes({row: allInOne, demand, context, largest, dedicated}, platform);
+  if (allInOneSize)
+    return [{...buildLine(allInOne, () => allInOneSize), unsharedVcpu: context.rule("node-vcpu-floor")}];
+
+  const sizeControlPlane = (group: NodeSizingInput) => controlPlaneSizes(group, hostsEtcd ? members : undefined);
   const rows = [
-    onServers
-      ? {...rowOf(controlPlane, (site) => serversForAll(servers(site), site, platform)), source}
-      : rowOf(controlPlane, servers)
+    runsOnControlPlane
+      ? {
+          ...buildLine(controlPlane, (group) => sizeControlPlaneWithPlatform(sizeControlPlane(group), group, platform)),
+          source
+        }
+      : buildLine(controlPlane, sizeControlPlane)
   ];
+
   if (dedicated.etcd)
-    rows.push(rowOf({role: "etcd", component: "etcd", hostsEtcd: true}, (site) => etcdSizes(site, members)));
+    rows.push(buildLine({role: "etcd", component: "etcd", hostsEtcd: true}, (group) => etcdSizes(group, members)));
   if (dedicated.observability)
-    rows.push(rowOf({role: "observability", component: "Prometheus", hostsEtcd: false}, prometheusSizes));
+    rows.push(buildLine({role: "observability", component: "Prometheus", hostsEtcd: false}, prometheusSizes));
   if (dedicated.controllers)
-    rows.push(rowOf({role: "controllers", component: "Controllers", hostsEtcd: false}, controllerSizes));
-  if (onServers) return rows;
+    rows.push(buildLine({role: "controllers", component: "Controllers", hostsEtcd: false}, controllerSizes));
+  if (runsOnControlPlane) return rows;
+
   const workers = {role: "platform", component: "Platform workers", hostsEtcd: false} as const;
   if (isSizedByMaker(platform, "platform", context)) {
     const row = {...workers, component: `${label} workers`};
-    rows.push({...rowOf(row, (site) => makersWorkers(workerSizes(site), site, platform)), source});
-  } else if (platform.components.length) rows.push(rowOf(workers, (site) => platformWorkerSizes(site, platform)));
-  else if (!(dedicated.observability && dedicated.controllers)) rows.push(rowOf(workers, workerSizes));
+    rows.push({...buildLine(row, (group) => sizeVendorWorkers(workerSizes(group), group, platform)), source});
+  } else if (platform.components.length) rows.push(buildLine(workers, (group) => platformWorkerSizes(group, platform)));
+  else if (!(dedicated.observability && dedicated.controllers)) rows.push(buildLine(workers, workerSizes));
   return rows;
 }
 
 /**
- * The guide's rows, larger where demand asks more of them, the load spread over the nodes that the guide has at least. A role that
- * also hosts another's work carries both: the control plane etcd up to medium, the observability nodes the controllers
- * in small, the platform nodes in XL.
+ * Enlarges the guide's BOM lines where demand requires more, spreading the load over the guide's minimum node count.
+ * A node group that hosts another tier carries both loads. The control plane hosts etcd up to the Medium tier. The
+ * controllers run on the observability nodes in Small, and on the platform nodes in XL.
  */
 export function raiseGuideRowsToDemand(
   rows: readonly BillLineSpec[],
@@ -111,38 +125,43 @@ export function raiseGuideRowsToDemand(
   const {rule} = context;
   const largest = {vcpu: rule("node-vcpu-cap"), memoryGiB: rule("node-memory-cap")};
   const dedicated = rows.some(({role}) => role === "controllers");
+
   const platform = resolvePlatform(context);
-  const hasServers = isOnServers(platform, context);
-  const hasWorkers = isSizedByMaker(platform, "platform", context);
-  const platformRoom = hasWorkers ? undefined : roomForPlatform(demand, context);
+  const runsOnControlPlane = isPlatformOnControlPlane(platform, context);
+  const hasVendorWorkers = isSizedByMaker(platform, "platform", context);
+  const platformReservation = hasVendorWorkers ? undefined : roomForPlatform(demand, context);
   const runsControllers = ({role}: BillLineSpec) =>
     role === "controllers" || (!dedicated && role !== "control-plane" && role !== "etcd");
-  const asked = (row: BillLineSpec) => {
-    const site = {row, demand, context, platformRoom, largest, shared: row.nodes.low};
-    const own = sizesAt(site, row.nodes, !dedicated);
-    if (hasServers && row.role === "control-plane") return applyVendorSizing(own, site, platform, null);
-    return hasWorkers && runsControllers(row) ? makersWorkers(own, site, platform) : own;
+
+  const sizeByDemand = (row: BillLineSpec) => {
+    const group = {row, demand, context, platformRoom: platformReservation, largest, shared: row.nodes.low};
+    const calculated = sizeGroupByRole(group, row.nodes, !dedicated);
+    if (runsOnControlPlane && row.role === "control-plane") return applyVendorSizing(calculated, group, platform, null);
+    return hasVendorWorkers && runsControllers(row) ? sizeVendorWorkers(calculated, group, platform) : calculated;
   };
-  return rows.map((row) => largerRow(row, sizedByDemand(row, asked(row))));
+  return rows.map((row) => largerRow(row, buildCalculatedLine(row, sizeByDemand(row))));
 }
 
-function sizesAt(site: NodeSizingInput, guideNodes: Operand, observabilityRunsControllers: boolean): Sizes {
-  const {role} = site.row;
-  if (role === "etcd") return etcdSizes(site, guideNodes);
-  if (role === "control-plane") return controlPlaneSizes(site);
-  if (role === "controllers") return controllerSizes(site);
-  return metricsSizes(site, role === "platform" || observabilityRunsControllers);
+function sizeGroupByRole(group: NodeSizingInput, guideNodes: Operand, observabilityRunsControllers: boolean): Sizes {
+  const {role} = group.row;
+  if (role === "etcd") return etcdSizes(group, guideNodes);
+  if (role === "control-plane") return controlPlaneSizes(group);
+  if (role === "controllers") return controllerSizes(group);
+  return metricsSizes(group, role === "platform" || observabilityRunsControllers);
 }
 
-function sizedByDemand(row: NodeSizingInput["row"] & Pick<BillLineSpec, "storageClass">, sizes: Sizes): BillLineSpec {
+function buildCalculatedLine(
+  row: NodeSizingInput["row"] & Pick<BillLineSpec, "storageClass">,
+  sizes: Sizes
+): BillLineSpec {
   const ranges = eachColumn((column): Range<Value> => {
     const {low, plan, high} = rangeOf(sizes[column]);
-    // more of it may mean more nodes, which are then smaller: they are planned no smaller
+    // A higher estimate can yield more but smaller nodes. Keep each bound at least as large as the previous one.
     const atLeast = (before: Value, value: Value) =>
       holdsForAllSamples(isAtMost, before, value)
         ? value
         : figure(`${row.component}: ${columns[column].name}`, columns[column].unit, largest, before, value);
-    // disks are divided over the nodes: fewer of them at the low end have larger ones, which say nothing of the plan's
+    // Storage is divided among the nodes, so the low estimate can have fewer, larger disks. Do not plan for those.
     const isDivided = column === "storageGB" && !holdsForAllSamples(isAtMost, low, plan);
     const likely = isDivided ? plan : atLeast(low, plan);
     return {low: isDivided ? plan : low, plan: likely, high: atLeast(likely, high)};
@@ -150,7 +169,7 @@ function sizedByDemand(row: NodeSizingInput["row"] & Pick<BillLineSpec, "storage
   return withTotals({...row, basis: "demand", source: "headroom"}, ranges, ranges.nodes);
 }
 
-/** The larger of both, figure by figure and bound by bound; a bound is never below the one before. */
+/** Returns a BOM line with the larger of two lines' values in every dimension, keeping low ≤ plan ≤ high. */
 export function largerRow(guide: BillLineSpec, demand: BillLineSpec): BillLineSpec {
   const isEnough = (column: SizeDimension, bound: keyof Range) =>
     holdsForAllSamples(isAtMost, demand[column][bound], guide[column][bound]);
@@ -158,25 +177,27 @@ export function largerRow(guide: BillLineSpec, demand: BillLineSpec): BillLineSp
   const byDemand = columnIds.some(
     (column) => representativeNumber(demand[column].plan) > representativeNumber(guide[column].plan)
   );
+
   const ranges = eachColumn((column): Range<Value> => {
     const label = `${guide.component}: ${columns[column].name}`;
-    const most = (bound: keyof Range, ...before: Value[]) =>
+    const takeMax = (bound: keyof Range, ...before: Value[]) =>
       figure(label, columns[column].unit, largest, guide[column][bound], demand[column][bound], ...before);
-    const low = most("low");
-    const plan = most("plan", low);
-    return {low, plan, high: most("high", plan)};
+    const low = takeMax("low");
+    const plan = takeMax("plan", low);
+    return {low, plan, high: takeMax("high", plan)};
   });
+
   const {basis, source} = byDemand ? demand : guide;
   return {...withTotals(guide, ranges, ranges.nodes), basis, source};
 }
 
-/** Nodes of a management cluster that renew leases and have series of their own, as demand asks for them. */
+/** Returns the management cluster node count that demand estimates assume for lease renewals and node metrics. */
 export function managementNodeCount(context: SizingContext): Value {
   const {rule} = context;
   return sumValues("Management nodes", "nodes", [etcdMembersOf(context), rule("controller-nodes")]);
 }
 
-/** The largest machine that money buys: of the price book's families, or on the largest host of one's own. */
+/** Returns the largest available node: the price book's largest instance, or the largest on-premises VM. */
 export function largestNode({scenario, catalog, rule}: SizingContext): Resources {
   const {priceBook} = scenario;
   if (priceBook === "onprem") return {vcpu: rule("largest-vcpu-onprem"), memoryGiB: rule("largest-memory-onprem")};
@@ -184,8 +205,14 @@ export function largestNode({scenario, catalog, rule}: SizingContext): Resources
   return mapResources((column) => fromTable(priceFile(priceBook, "shapes"), largest, column));
 }
 
-/** The targets with the IOPS that follow from etcd's writes, where those are more than what is published. */
-export function targetsByDemand(targets: readonly TargetValues[], demand: DemandValues, {rule}: SizingContext) {
+/**
+ * Returns the targets with the IOPS target raised to etcd's estimated write load, if that exceeds the published value.
+ */
+export function targetsByDemand(
+  targets: readonly TargetValues[],
+  demand: DemandValues,
+  {rule}: SizingContext
+): TargetValues[] {
   return targets.map((target) => {
     if (target.metric !== "iops" || typeof target.value === "string") return target;
     const value = figure("etcd disk IOPS", "IOPS")`
@@ -198,22 +225,27 @@ export function targetsByDemand(targets: readonly TargetValues[], demand: Demand
   });
 }
 
-const SIZES = "platform/sizes.csv";
-const USE = "platform/use.csv";
+const VENDOR_SIZES_FILE = "platform/sizes.csv";
+const PLATFORM_USAGE_FILE = "platform/use.csv";
 
+/** Returns whether the platform vendor publishes node sizes for a role. */
 export function isSizedByMaker({row}: Platform, role: Role, {catalog}: SizingContext): boolean {
   return row.sizedBy === "sizes" && catalog.makerSizes.some((size) => size.platform === row.id && size.role === role);
 }
 
-/** The size that a maker publishes for so many clusters and machines; beyond the largest, as much more in proportion. */
+/**
+ * Returns the vendor's published node size for a fleet size, extrapolated linearly beyond the largest published size.
+ */
 export function vendorSizes(id: PlatformId, {clusters, machines}: PartLoad, context: SizingContext): Sizes<Value> {
   const {catalog} = context;
-  const row = branchOn((count, nodes) => sizeFor(id, count, nodes, catalog.makerSizes), clusters, machines);
+  const row = branchOn((count, nodes) => findVendorSizeRow(id, count, nodes, catalog.makerSizes), clusters, machines);
   const cell = (column: "nodes" | "vcpu" | "memoryGiB" | "storageGB" | "clustersTo" | "machinesTo") =>
-    fromTable(SIZES, row, column);
-  const [clustersTo, machinesTo] = [cell("clustersTo"), cell("machinesTo")];
+    fromTable(VENDOR_SIZES_FILE, row, column);
+  const clustersTo = cell("clustersTo");
+  const machinesTo = cell("machinesTo");
   const isWithin =
     holdsForAllSamples(isAtMost, clusters, clustersTo) && holdsForAllSamples(isAtMost, machines, machinesTo);
+
   const size = (column: AmountKey) =>
     isWithin
       ? cell(column)
@@ -223,6 +255,7 @@ export function vendorSizes(id: PlatformId, {clusters, machines}: PartLoad, cont
   return {nodes: cell("nodes"), vcpu: size("vcpu"), memoryGiB: size("memoryGiB"), storageGB: cell("storageGB")};
 }
 
+/** Estimates a platform's total CPU and memory usage as a fixed percentage of the nodes that its vendor recommends. */
 export function makersUse(id: PlatformId, load: PartLoad, context: SizingContext): Resources {
   const size = vendorSizes(id, load, context);
   const used = formula("{utilization}% × {nodes} × {node size}");
@@ -235,14 +268,15 @@ export function makersUse(id: PlatformId, load: PartLoad, context: SizingContext
   );
 }
 
-function sizeFor(id: PlatformId, clusters: number, machines: number, sizes: readonly MakerSize[]): MakerSize {
-  const own = sizes.filter(({platform}) => platform === id);
-  const found = own.find((row) => clusters <= row.clustersTo && machines <= row.machinesTo) ?? own.at(-1);
-  if (!found) throw new Error(`${SIZES}: no row for ${id}`);
+function findVendorSizeRow(id: PlatformId, clusters: number, machines: number, sizes: readonly MakerSize[]): MakerSize {
+  const platformSizes = sizes.filter(({platform}) => platform === id);
+  const found =
+    platformSizes.find((row) => clusters <= row.clustersTo && machines <= row.machinesTo) ?? platformSizes.at(-1);
+  if (!found) throw new Error(`${VENDOR_SIZES_FILE}: no row for ${id}`);
   return found;
 }
 
-/** What all nodes use of a platform that was measured, between two measured points and along the last two beyond them. */
+/** Interpolates a platform's total CPU and memory usage between benchmarks, extrapolating beyond the last two. */
 export function measuredUse(
   id: PlatformId,
   {clusters}: Pick<PartLoad, "clusters">,
@@ -252,72 +286,87 @@ export function measuredUse(
   const endFor = (count: number) => points.findIndex((point, index) => index > 0 && count <= point.clusters);
   const end = branchOn(endFor, clusters);
   const [from, to] = points.slice(end < 0 ? -2 : end - 1);
-  if (!from || !to) throw new Error(`${USE}: at least two rows are required`);
-  return eachAmount("Platform usage", (of, key) => {
-    const use = (row: PlatformUse) => fromTable(USE, row, key === "vcpu" ? "cores" : "memoryGiB");
-    return of`{lower benchmark usage}${use(from)}
-      + ({clusters}${clusters} − {lower benchmark clusters}${fromTable(USE, from, "clusters")})
-      / ({upper benchmark clusters}${fromTable(USE, to, "clusters")} − {lower benchmark clusters})
+  if (!from || !to) throw new Error(`${PLATFORM_USAGE_FILE}: at least two rows are required`);
+
+  return eachAmount("Platform usage", (tag, key) => {
+    const use = (row: PlatformUse) => fromTable(PLATFORM_USAGE_FILE, row, key === "vcpu" ? "cores" : "memoryGiB");
+    return tag`{lower benchmark usage}${use(from)}
+      + ({clusters}${clusters} − {lower benchmark clusters}${fromTable(PLATFORM_USAGE_FILE, from, "clusters")})
+      / ({upper benchmark clusters}${fromTable(PLATFORM_USAGE_FILE, to, "clusters")} − {lower benchmark clusters})
       × ({upper benchmark usage}${use(to)} − {lower benchmark usage})`;
   });
 }
 
-/** Whether a platform has nodes of its own kind that carry everything, the control plane with it. */
-function isOnServers(platform: Platform, context: SizingContext): boolean {
+/** Returns whether the platform runs on the control plane nodes, so that the cluster has no workers. */
+function isPlatformOnControlPlane(platform: Platform, context: SizingContext): boolean {
   return platform.row.sizedBy === "use" || isSizedByMaker(platform, "control-plane", context);
 }
 
 /**
- * Nodes as a maker sizes them, or for what was measured, with one node lost; never below what demand asks for.
- * `others` are requests that the maker's figures do not contain.
+ * Enlarges a node group to the vendor's published size, or to the platform's measured usage with one node down.
+ * `others` holds the requests that the vendor's or the measured figures do not include.
  */
 function applyVendorSizing(
-  own: Sizes,
-  site: NodeSizingInput,
+  calculated: Sizes,
+  group: NodeSizingInput,
   {row}: Platform,
-  others: Resources<Operand> | null
+  otherRequests: Resources<Operand> | null
 ): Sizes {
-  const {demand, context, largest: most} = site;
-  const {component} = site.row;
-  const free = context.input("headroomPercent");
-  const size = (key: AmountKey, what: string) => figure(`${component}: ${amountWords[key]}${what}`, amountUnits[key]);
-  const raised = (key: AmountKey, asked: Operand) => size(key, ", capped at the largest node size")`
-    min(${size(key, " including the platform")`max(${own[key]}, ${asked})`}, ${most[key]})`;
+  const {demand, context, largest: maxSize} = group;
+  const {component} = group.row;
+  const headroomPercent = context.input("headroomPercent");
+  const size = (key: AmountKey, suffix: string) =>
+    figure(`${component}: ${amountWords[key]}${suffix}`, amountUnits[key]);
+  const enlarge = (key: AmountKey, required: Operand) => size(key, ", capped at the largest node size")`
+    min(${size(key, " including the platform")`max(${calculated[key]}, ${required})`}, ${maxSize[key]})`;
+
   if (row.sizedBy === "use") {
     const use = measuredUse(row.id, demand, context);
-    const forUse = (key: AmountKey) => {
-      const all = others ? size(key, " used by all pods")`${use[key]} + ${others[key]}` : use[key];
+    const sizeForUsage = (key: AmountKey) => {
+      const requests = otherRequests ? size(key, " used by all pods")`${use[key]} + ${otherRequests[key]}` : use[key];
       return size(key, " required per node")`
-        ceil({total usage}${all} / (({nodes}${own.nodes} − 1) × (1 − {headroom}${free}%)))`;
+        ceil({total usage}${requests} / (({nodes}${calculated.nodes} − 1) × (1 − {headroom}${headroomPercent}%)))`;
     };
-    return {...own, ...mapResources((key) => raised(key, forUse(key)))};
+    return {...calculated, ...mapResources((key) => enlarge(key, sizeForUsage(key)))};
   }
-  const maker = vendorSizes(row.id, demand, context);
-  const used = others && makersUse(row.id, demand, context);
-  // larger where the other requests do not fit into what the platform leaves
+
+  const vendor = vendorSizes(row.id, demand, context);
+  const used = otherRequests && makersUse(row.id, demand, context);
+  // Enlarge the nodes if the other requests do not fit in the capacity that the platform leaves free.
   const withOthers = (key: AmountKey) =>
     used
       ? size(key, " based on vendor sizing")`
-        max({vendor size}${maker[key]}, ceil(({platform usage}${used[key]} + {other pod requests}${others[key]})
-        / ({nodes}${maker.nodes} × (1 − {headroom}${free}%))))`
-      : maker[key];
+        max({vendor size}${vendor[key]}, ceil(({platform usage}${used[key]} + {other pod requests}${otherRequests[key]})
+        / ({nodes}${vendor.nodes} × (1 − {headroom}${headroomPercent}%))))`
+      : vendor[key];
+
   return {
-    ...mapResources((key) => raised(key, withOthers(key))),
-    nodes: figure(`${component}: nodes`, "nodes")`max(${own.nodes}, ${maker.nodes})`,
-    storageGB: figure(`${component}: disk`, "GB")`max(${own.storageGB}, ${maker.storageGB})`
+    ...mapResources((key) => enlarge(key, withOthers(key))),
+    nodes: figure(`${component}: nodes`, "nodes")`max(${calculated.nodes}, ${vendor.nodes})`,
+    storageGB: figure(`${component}: disk`, "GB")`max(${calculated.storageGB}, ${vendor.storageGB})`
   };
 }
 
-function serversForAll(own: Sizes, site: NodeSizingInput, platform: Platform): Sizes {
-  const {demand, context} = site;
-  const {component} = site.row;
-  const all = [platformRequests(platform, demand, context), ...sharedRequests(site, platform)];
-  const sizes = applyVendorSizing(own, site, platform, amountBy<Operand>("Non-platform pod requests", sum, ...all));
+function sizeControlPlaneWithPlatform(calculated: Sizes, group: NodeSizingInput, platform: Platform): Sizes {
+  const {demand, context} = group;
+  const {component} = group.row;
+  const requests = [platformRequests(platform, demand, context), ...sharedRequests(group, platform)];
+  const sizes = applyVendorSizing(
+    calculated,
+    group,
+    platform,
+    amountBy<Operand>("Non-platform pod requests", sum, ...requests)
+  );
   const disk = figure(`${component}: disk including metrics`, "GB");
-  return {...sizes, storageGB: disk`max(${sizes.storageGB}, ${metricsDisk(site)})`};
+  return {...sizes, storageGB: disk`max(${sizes.storageGB}, ${metricsDisk(group)})`};
 }
 
-function makersWorkers(own: Sizes, site: NodeSizingInput, platform: Platform): Sizes {
-  const hasMore = platform.components.length > 0;
-  return applyVendorSizing(own, site, platform, hasMore ? platformRequests(platform, site.demand, site.context) : null);
+function sizeVendorWorkers(calculated: Sizes, group: NodeSizingInput, platform: Platform): Sizes {
+  const hasComponents = platform.components.length > 0;
+  return applyVendorSizing(
+    calculated,
+    group,
+    platform,
+    hasComponents ? platformRequests(platform, group.demand, group.context) : null
+  );
 }

@@ -1,3 +1,5 @@
+// Sizes each kind of node group in a management cluster from its demand, and decides which tiers get dedicated nodes.
+
 import type {Catalog} from "../../catalog/tables.js";
 import {type Role, roleName} from "../../catalog/vocabulary.js";
 import {largest, product, sum} from "../../engine/common-formulas.js";
@@ -32,187 +34,255 @@ import {
   resolvePlatform
 } from "../demand/platform.js";
 
-export type Sizes<Each = Operand> = Readonly<Record<SizeDimension, Each>>;
+/** The node count of a node group, with the vCPU, memory (GiB) and disk (GB) of each node. */
+export type Sizes<T = Operand> = Readonly<Record<SizeDimension, T>>;
 
+/** The inputs for sizing one node group of a management cluster. */
 export interface NodeSizingInput {
   readonly row: Pick<BillLineSpec, "role" | "component" | "hostsEtcd">;
-  /** How many nodes share the load, where the guide says it: its fewest. */
+  /** The guide's minimum node count for this group. If it is set, the load is spread over that many nodes. */
   readonly shared?: Value;
-  /** What the platform asks for on the controllers' nodes, with what is kept free; its own workers count it themselves. */
+  /** The platform's requests plus headroom, if they run on the controllers' nodes instead of platform workers. */
   readonly platformRoom?: Resources | undefined;
   readonly largest: Resources;
-  /** What has nodes of its own, and is not on these. */
+  /** The tiers that run on dedicated nodes, and therefore add no load to shared nodes. */
   readonly dedicated?: Dedicated;
   readonly demand: DemandValues;
   readonly context: SizingContext;
 }
 
+/** Maps each tier that can have dedicated nodes to the scenario field that controls the choice. */
 export const dedicatedFields = {
   etcd: "etcdNodes",
   observability: "observabilityNodes",
   controllers: "controllerNodes"
 } as const satisfies Partial<Record<Role, FieldKey>>;
+
+/** A tier that can run on either shared or dedicated nodes. */
 export type DedicatedTier = keyof typeof dedicatedFields;
+
+/** Records whether each of etcd, observability and the controllers runs on dedicated nodes. */
 export type Dedicated = Readonly<Record<DedicatedTier, boolean>>;
 
-/** Three members of etcd, of which one may be lost, unless the scenario says five. */
+/** Returns the number of etcd members: the scenario's value, or by default three, which tolerates one failure. */
 export function etcdMembersOf({scenario, rule, input}: SizingContext): Value {
   return scenario.etcdMembers === "auto" ? rule("control-plane-nodes") : input("etcdMembers");
 }
 
+/** Returns the CPU and memory of a standard worker that pods may use, after per-node overhead and headroom. */
 function allocatableOnWorker({eachNode}: Platform, context: SizingContext): Resources {
-  const [usual, free] = [defaultWorkerSize(context), context.input("headroomPercent")];
-  return amountBy<Value>("Usable capacity of a standard worker", leftForPods, usual, eachNode, free);
+  const standardSize = defaultWorkerSize(context);
+  const headroomPercent = context.input("headroomPercent");
+  return amountBy<Value>(
+    "Usable capacity of a standard worker",
+    allocatableFormula,
+    standardSize,
+    eachNode,
+    headroomPercent
+  );
 }
 
-const leftForPods = formula("({node size} − {per-node overhead}) × (1 − {headroom}%)");
+const allocatableFormula = formula("({node size} − {per-node overhead}) × (1 − {headroom}%)");
 
-/** How much of a usual worker each node of a tier would fill: what it adds, it frees elsewhere from then on. */
+interface TierLoad extends Resources {
+  /** The number of nodes that share the load. If it is omitted, the whole load is compared with one worker. */
+  readonly nodes?: Value;
+}
+
+/** Returns the likely CPU and memory that a tier requests in one management cluster. */
+function estimateTierLoad(tier: DedicatedTier, demand: DemandValues, context: SizingContext): TierLoad {
+  switch (tier) {
+    case "controllers":
+      return {
+        vcpu: demand.controllerCores.likely,
+        memoryGiB: demand.controllerMemoryGiB.likely,
+        nodes: context.rule("controller-nodes")
+      };
+    case "etcd": {
+      const members = etcdMembersOf(context);
+      return {
+        vcpu: figure("Total etcd CPU", "cores", product, members, context.rule("etcd-request")),
+        memoryGiB: figure("Total etcd memory", "GiB", product, members, demand.etcdMemoryGiB.likely)
+      };
+    }
+    case "observability": {
+      const requests = monitoringRequests(resolvePlatform(context), demand, context);
+      return {
+        vcpu: estimateOf(requests.vcpu).likely,
+        memoryGiB: estimateOf(requests.memoryGiB).likely,
+        nodes: context.rule("prometheus-replicas")
+      };
+    }
+  }
+}
+
+/**
+ * Returns the fraction of a worker that a tier fills, by CPU or memory, whichever is higher.
+ * `selectDedicatedTiers()` compares it with the `own-nodes-from` rule.
+ *
+ * The load of the controllers and of Prometheus is divided by their node count, so that their dedicated nodes free
+ * about as many workers as they add. etcd's load is deliberately not divided: the result is the total of all members,
+ * despite the label's "per node". Three members therefore move out when each fills about a third of the threshold.
+ * No reason is recorded, but the argument for dividing does not apply to etcd, which leaves the control plane and
+ * frees no workers.
+ */
 export function workerFillRatio(tier: DedicatedTier, demand: DemandValues, context: SizingContext): Value {
   const platform = resolvePlatform(context);
-  const {rule} = context;
-  // without a platform beside it, Prometheus has its workers nearly for itself, and they grow with it
-  const isAlone = tier === "observability" && platform.row.sizedBy === "demand";
-  const room = isAlone ? allocatableOnMetricsNode(context) : allocatableOnWorker(platform, context);
-  const members = etcdMembersOf(context);
-  const inAll = (): [Value, Value, ...Value[]] => {
-    if (tier === "controllers")
-      return [demand.controllerCores.likely, demand.controllerMemoryGiB.likely, rule("controller-nodes")];
-    if (tier === "etcd")
-      return [
-        figure("Total etcd CPU", "cores", product, members, rule("etcd-request")),
-        figure("Total etcd memory", "GiB", product, members, demand.etcdMemoryGiB.likely)
-      ];
-    const {vcpu, memoryGiB} = monitoringRequests(platform, demand, context);
-    return [estimateOf(vcpu).likely, estimateOf(memoryGiB).likely, rule("prometheus-replicas")];
-  };
-  const [vcpu, memoryGiB, ...nodes] = inAll();
-  const terms = [vcpu, room.vcpu, memoryGiB, room.memoryGiB, ...nodes];
+
+  // Without a platform, Prometheus is almost alone on its workers and they grow with it,
+  // so it is compared with the largest metrics node instead of the standard worker.
+  const growsWithWorkers = tier === "observability" && platform.row.sizedBy === "demand";
+  const capacity = growsWithWorkers ? allocatableOnMetricsNode(context) : allocatableOnWorker(platform, context);
+  const load = estimateTierLoad(tier, demand, context);
+
+  const terms = [load.vcpu, capacity.vcpu, load.memoryGiB, capacity.memoryGiB];
+  if (load.nodes !== undefined) terms.push(load.nodes);
   return figure(`${roleName(tier)}: load per node relative to a standard worker`, "ratio", fillRatioFormula, ...terms);
 }
 
 const fillRatioFormula = formula("max({cores} / {usable cores}, {memory} / {usable memory})[ / {nodes}]");
 
-/** What has nodes of its own: as the scenario says, or as soon as each nearly fills a usual worker. */
+/**
+ * Decides which tiers get dedicated nodes. Unless the scenario chooses, a tier gets them once it nearly fills a worker.
+ */
 export function selectDedicatedTiers(demand: DemandValues, context: SizingContext): Dedicated {
-  const isMeasured = resolvePlatform(context).row.sizedBy === "use"; // with its own metrics among what it uses
-  const isLarge = (share: number, percent: number) => share >= percent / 100;
-  const isOwn = (tier: DedicatedTier) => {
+  // The measured usage of a platform already includes its monitoring.
+  const isMeasured = resolvePlatform(context).row.sizedBy === "use";
+  const reachesThreshold = (share: number, percent: number) => share >= percent / 100;
+  const isDedicated = (tier: DedicatedTier) => {
     const chosen = context.scenario[dedicatedFields[tier]];
     if (chosen !== "auto") return chosen === "own";
     if (isMeasured && tier === "observability") return false;
-    return branchOn(isLarge, workerFillRatio(tier, demand, context), context.rule("own-nodes-from"));
+    return branchOn(reachesThreshold, workerFillRatio(tier, demand, context), context.rule("own-nodes-from"));
   };
-  return {etcd: isOwn("etcd"), observability: isOwn("observability"), controllers: isOwn("controllers")};
+  return {
+    etcd: isDedicated("etcd"),
+    observability: isDedicated("observability"),
+    controllers: isDedicated("controllers")
+  };
 }
 
-/** Machines for a load that is there in several copies, spread over all of them, so that it grows by one at a time. */
+/** Counts the nodes for a replicated load. The replicas are spread over all nodes, so the count grows one at a time. */
 export const machinesFor = formula("max({replicas}, ceil({replicas} × {load} / {node capacity}))");
 
-/** The same, the last of them in part: each has what a full one has, so that one more makes none smaller. */
+/**
+ * Counts the nodes for a replicated load without rounding up. Sizing by this count keeps nodes from shrinking as it
+ * grows.
+ */
 export const machinesFilled = formula("max({replicas}, {replicas} × {load} / {node capacity})");
 
-type Metrics = Pick<DemandValues, "series" | "prometheusMemoryGB" | "prometheusCores" | "stateMetricsMemoryGB">;
+type MetricsDemand = Pick<DemandValues, "series" | "prometheusMemoryGB" | "prometheusCores" | "stateMetricsMemoryGB">;
 
 function allocatableOnMetricsNode(context: SizingContext): Resources {
-  const most = {vcpu: context.rule("metrics-node-vcpu"), memoryGiB: context.rule("node-memory-cap")};
+  const maxSize = {vcpu: context.rule("metrics-node-vcpu"), memoryGiB: context.rule("node-memory-cap")};
   return amountBy<Value>(
     "Capacity of the largest Prometheus node",
     formula("{node size} − {per-node overhead}"),
-    most,
+    maxSize,
     resolvePlatform(context).eachNode
   );
 }
 
-/** Nodes for Prometheus alone: two as large as they need, then more of the largest size that is used for them. */
-function prometheusNodes(demand: Metrics, context: SizingContext, count = machinesFor): Estimate<Value> {
-  const [needed, room] = [metricsRoom({demand, context}), allocatableOnMetricsNode(context)];
+/** Counts dedicated Prometheus nodes. Two nodes grow until they reach the maximum size, and then nodes are added. */
+function countPrometheusNodes(demand: MetricsDemand, context: SizingContext, count = machinesFor): Estimate<Value> {
+  const needed = computePrometheusReplicaCapacity({demand, context});
+  const capacity = allocatableOnMetricsNode(context);
   const replicas = context.rule("prometheus-replicas");
-  const nodes = mapResources((key) => figure("Prometheus nodes", "nodes", count, replicas, needed[key], room[key]));
+  const nodes = mapResources((key) => figure("Prometheus nodes", "nodes", count, replicas, needed[key], capacity[key]));
   return estimateOf(figure("Prometheus nodes", "nodes", largest, nodes.vcpu, nodes.memoryGiB));
 }
 
 /**
- * Into how many parts Prometheus is split. On workers each fits one. On nodes of its own there are as many parts as nodes,
- * unless two nodes with all series on both are enough: so each node has two parts, and a third or fifth one is of use.
+ * Returns the number of Prometheus shards. On shared workers, each shard must fit on one worker. On dedicated nodes,
+ * there is no sharding while two nodes can each hold all series. Beyond that, there are as many shards as nodes and
+ * each node runs two shard replicas, so an odd number of nodes is fully used.
  */
-export function prometheusShardCount(demand: Metrics, isOnOwnNodes: boolean, context: SizingContext): Value {
+export function prometheusShardCount(
+  demand: MetricsDemand,
+  isOnDedicatedNodes: boolean,
+  context: SizingContext
+): Value {
   const {limit, rule, input} = context;
-  const most = figure("Max. series per Prometheus shard", "series")`
+  const maxSeries = figure("Max. series per Prometheus shard", "series")`
     {soft limit}${limit("series")} × (1 − {headroom}${input("headroomPercent")}%)`;
   const series = demand.series.likely;
-  if (!isOnOwnNodes) {
+
+  if (!isOnDedicatedNodes) {
     const memory = figure("Prometheus memory", "GiB")`{memory}${demand.prometheusMemoryGB.likely} GB in GiB`;
     return figure("Prometheus shards", "")`
-      max(1, ceil({series}${series} / {max. series per shard}${most}),
+      max(1, ceil({series}${series} / {max. series per shard}${maxSeries}),
       ceil({memory}${memory} / {usable worker memory}${allocatableOnWorker(resolvePlatform(context), context).memoryGiB}))`;
   }
-  const nodes = prometheusNodes(demand, context).likely;
-  const isOne = (count: number, replicas: number, load: number, advised: number) =>
-    count <= replicas && load <= advised;
-  return branchOn(isOne, nodes, rule("prometheus-replicas"), series, most)
+
+  const nodes = countPrometheusNodes(demand, context).likely;
+  const fitsOneShard = (count: number, replicas: number, load: number, seriesLimit: number) =>
+    count <= replicas && load <= seriesLimit;
+  return branchOn(fitsOneShard, nodes, rule("prometheus-replicas"), series, maxSeries)
     ? fromScenario("centraliseMetrics", "Prometheus is not sharded", "", 1)
     : nodes;
 }
 
-function columnOf(site: NodeSizingInput, column: SizeDimension): FormulaTag;
-function columnOf<T extends readonly Operand[]>(
-  site: NodeSizingInput,
+/** Computes one dimension of a node group from a formula or a tagged template, labeled with the group's name. */
+function dimensionFigure(group: NodeSizingInput, column: SizeDimension): FormulaTag;
+function dimensionFigure<T extends readonly Operand[]>(
+  group: NodeSizingInput,
   column: SizeDimension,
   rule: Formula,
   ...terms: T
 ): Result<T>;
-function columnOf({row}: NodeSizingInput, column: SizeDimension, rule?: Formula, ...terms: Operand[]): unknown {
+function dimensionFigure({row}: NodeSizingInput, column: SizeDimension, rule?: Formula, ...terms: Operand[]): unknown {
   const {name, unit} = columns[column];
   const label = `${row.component}: ${name} (calculated)`;
   return rule ? figure(label, unit, rule, ...terms) : figure(label, unit);
 }
 
-function clampNodeSize(site: NodeSizingInput, column: AmountKey, size: Operand): Operand {
+function clampNodeSize(group: NodeSizingInput, column: AmountKey, size: Operand): Operand {
   const kind = column === "vcpu" ? "vcpu" : "memory";
-  const {rule} = site.context;
-  return columnOf(site, column)`
-    min(max({minimum}${rule(`node-${kind}-floor`)}, {required size}${size}), {maximum}${site.largest[column]})`;
+  const {rule} = group.context;
+  return dimensionFigure(group, column)`
+    min(max({minimum}${rule(`node-${kind}-floor`)}, {required size}${size}), {maximum}${group.largest[column]})`;
 }
 
 export const roundedUp = formula("ceil({size})");
 
-/** Dedicated etcd: as many members as in the guide, vCPU by etcd's hardware guide. */
-export function etcdSizes(site: NodeSizingInput, members: Operand): Sizes {
-  const {demand, context} = site;
+/** Sizes dedicated etcd nodes for a given number of members. The vCPU comes from etcd's hardware recommendations. */
+export function etcdSizes(group: NodeSizingInput, members: Operand): Sizes {
+  const {demand, context} = group;
   const memory = figure("Memory required per etcd member", "GiB")`
     max({minimum}${context.rule("etcd-memory-floor")},
     {usage}${demand.etcdMemoryGiB} / {target utilization}${context.limit("api-memory")}%)`;
   return {
     nodes: members,
-    vcpu: etcdVcpu(site),
-    memoryGiB: columnOf(site, "memoryGiB", roundedUp, memory),
-    storageGB: etcdStorage(site)
+    vcpu: selectEtcdVcpu(group),
+    memoryGiB: dimensionFigure(group, "memoryGiB", roundedUp, memory),
+    storageGB: sizeEtcdDisk(group)
   };
 }
 
-function etcdStorage(site: NodeSizingInput): Operand {
-  const {rule} = site.context;
-  const quota = site.demand.etcdQuotaGiB;
-  return columnOf(site, "storageGB")`
+function sizeEtcdDisk(group: NodeSizingInput): Operand {
+  const {rule} = group.context;
+  const quota = group.demand.etcdQuotaGiB;
+  return dimensionFigure(group, "storageGB")`
     max({minimum}${rule("etcd-storage-floor")},
     ceil({disk-to-quota ratio}${rule("etcd-storage-quotas")} × {quota}${quota} GiB in GB))`;
 }
 
 const withHeadroom = formula("{usage} / {target utilization}%");
 
-const gibForUse = variadicFormula(
+const requiredMemoryFormula = variadicFormula(
   (share, gb, gib) => `${gib === undefined ? `${gb} GB in GiB` : `(${gb} GB in GiB + ${gib})`} / ${share}%`,
   ["target utilization", "memory", "colocated memory"]
 );
 
-/** What each node carries when one is lost, with what every node carries anyway. */
-const perNode = formula("ceil({total} / ({nodes} − 1)[ + {per-node overhead}]), sized for N+1");
+/** Computes the load per node with one node down (N+1), plus the overhead that every node has. */
+const perNodeLoadFormula = formula("ceil({total} / ({nodes} − 1)[ + {per-node overhead}]), sized for N+1");
 
-/** The same with etcd, whose cores are those of an example machine and need no rounding up. */
-const perNodeWithEtcd = formula("round({total} / ({nodes} − 1) + {etcd vCPU}), sized for N+1");
+/**
+ * Computes the N+1 vCPU per node with stacked etcd. etcd's vCPU is that of an example machine, so it is not rounded up.
+ */
+const perNodeLoadWithEtcdFormula = formula("round({total} / ({nodes} − 1) + {etcd vCPU}), sized for N+1");
 
-/** Nodes of the largest size that carry everything with one lost, but not fewer than wanted. */
+/** Counts the nodes of the maximum size that can carry a load with one node down, subject to a minimum count. */
 export const nodesAtCap: Formula = {
   names: ["minimum nodes", "total", "largest node size", "per-node overhead"],
   write: (nodes, shared, cap, fixed) =>
@@ -221,137 +291,160 @@ export const nodesAtCap: Formula = {
     cap > fixed ? Math.max(nodes, Math.ceil(shared / (cap - fixed) - 1e-9) + 1) : nodes
 };
 
+/** Counts the maximum-size nodes for a load with one node down, rounded up to an odd number for etcd quorum. */
 export const oddNodesAtCap: Formula = {
   names: nodesAtCap.names,
   write: (...terms) => `next odd(${nodesAtCap.write(...terms)})`,
   apply: (...terms) => nextOdd(nodesAtCap.apply(...(terms as [number, number, number, number])))
 };
 
-/** API servers carry the load with one node lost. `members` are the nodes, where etcd decides how many there are. */
-export function controlPlaneSizes(site: NodeSizingInput, members?: Value): Sizes {
-  const {row, demand, context} = site;
+/** Sizes control plane nodes to carry the API server load with one node down. `members` fixes the node count. */
+export function controlPlaneSizes(group: NodeSizingInput, members?: Value): Sizes {
+  const {row, demand, context} = group;
   const {rule, limit} = context;
-  const etcd = row.hostsEtcd ? [etcdVcpu(site)] : [];
+  const etcd = row.hostsEtcd ? [selectEtcdVcpu(group)] : [];
   const memory = [demand.apiServerMemoryGB, ...(row.hostsEtcd ? [demand.etcdMemoryGiB] : [])];
   const cores = figure("CPU required for API servers", "cores", withHeadroom, demand.apiServerCores, limit("api-cpu"));
-  const gib = figure("Memory required per API server", "GiB", gibForUse, limit("api-memory"), ...memory);
-  const nodes = members ?? site.shared ?? rule("control-plane-nodes");
-  const storage = row.hostsEtcd ? [etcdStorage(site)] : [];
-  const [atCap, each] = row.hostsEtcd ? [oddNodesAtCap, perNodeWithEtcd] : [nodesAtCap, perNode];
+  const gib = figure("Memory required per API server", "GiB", requiredMemoryFormula, limit("api-memory"), ...memory);
+
+  const nodes = members ?? group.shared ?? rule("control-plane-nodes");
+  const storage = row.hostsEtcd ? [sizeEtcdDisk(group)] : [];
+  const countFormula = row.hostsEtcd ? oddNodesAtCap : nodesAtCap;
+  const vcpuFormula = row.hostsEtcd ? perNodeLoadWithEtcdFormula : perNodeLoadFormula;
+
   return {
-    nodes: members ?? columnOf(site, "nodes", atCap, nodes, cores, site.largest.vcpu, ...etcd),
-    vcpu: clampNodeSize(site, "vcpu", columnOf(site, "vcpu", each, cores, nodes, ...etcd)),
-    memoryGiB: clampNodeSize(site, "memoryGiB", columnOf(site, "memoryGiB", roundedUp, gib)),
-    storageGB: columnOf(site, "storageGB", largest, rule("node-storage-floor"), ...storage)
+    nodes: members ?? dimensionFigure(group, "nodes", countFormula, nodes, cores, group.largest.vcpu, ...etcd),
+    vcpu: clampNodeSize(group, "vcpu", dimensionFigure(group, "vcpu", vcpuFormula, cores, nodes, ...etcd)),
+    memoryGiB: clampNodeSize(group, "memoryGiB", dimensionFigure(group, "memoryGiB", roundedUp, gib)),
+    storageGB: dimensionFigure(group, "storageGB", largest, rule("node-storage-floor"), ...storage)
   };
 }
 
-function controllerRoom({demand, platformRoom, context: {limit}}: NodeSizingInput): Resources<Operand> {
-  const [cores, gib] = [demand.controllerCores, demand.controllerMemoryGiB];
-  const room = {
+function computeControllerCapacity({demand, platformRoom, context: {limit}}: NodeSizingInput): Resources<Operand> {
+  const cores = demand.controllerCores;
+  const gib = demand.controllerMemoryGiB;
+  const capacity = {
     vcpu: figure("CPU required for controllers", "cores", withHeadroom, cores, limit("controller-cpu")),
     memoryGiB: figure("Memory required for controllers", "GiB", withHeadroom, gib, limit("controller-memory"))
   };
-  return platformRoom ? amountBy<Operand>("Controller and platform requirements", sum, room, platformRoom) : room;
+  return platformRoom
+    ? amountBy<Operand>("Controller and platform requirements", sum, capacity, platformRoom)
+    : capacity;
 }
 
-/** Controllers on two nodes, of which one may be lost; more where the largest node is too small. */
-export function controllerSizes(site: NodeSizingInput): Sizes {
-  const {rule} = site.context;
-  const room = controllerRoom(site);
-  const nodes = site.shared ?? rule("controller-nodes");
-  const carrying = mapResources((key) => columnOf(site, "nodes", nodesAtCap, nodes, room[key], site.largest[key]));
+/** Sizes controller nodes for N+1: two nodes, or more if the load exceeds the maximum node size. */
+export function controllerSizes(group: NodeSizingInput): Sizes {
+  const {rule} = group.context;
+  const capacity = computeControllerCapacity(group);
+  const nodes = group.shared ?? rule("controller-nodes");
+  const nodesByResource = mapResources((key) =>
+    dimensionFigure(group, "nodes", nodesAtCap, nodes, capacity[key], group.largest[key])
+  );
   return {
-    nodes: columnOf(site, "nodes", largest, carrying.vcpu, carrying.memoryGiB),
-    ...mapResources((key) => clampNodeSize(site, key, columnOf(site, key, perNode, room[key], nodes))),
+    nodes: dimensionFigure(group, "nodes", largest, nodesByResource.vcpu, nodesByResource.memoryGiB),
+    ...mapResources((key) =>
+      clampNodeSize(group, key, dimensionFigure(group, key, perNodeLoadFormula, capacity[key], nodes))
+    ),
     storageGB: rule("node-storage-floor")
   };
 }
 
-function metricsRoom({
+function computePrometheusReplicaCapacity({
   demand,
   context: {rule, limit, input}
 }: {
-  demand: Metrics;
+  demand: MetricsDemand;
   context: SizingContext;
 }): Resources<Operand> {
-  const [cores, most, free] = [demand.prometheusCores, rule("prometheus-memory-share"), input("headroomPercent")];
-  const share = holdsForAllSamples((used, kept) => used + kept <= 100, most, free)
-    ? most
-    : figure("Target Prometheus memory utilization", "%")`100 − {headroom percentage}${free}`;
+  const cores = demand.prometheusCores;
+  const targetPercent = rule("prometheus-memory-share");
+  const headroomPercent = input("headroomPercent");
+
+  const share = holdsForAllSamples((used, headroom) => used + headroom <= 100, targetPercent, headroomPercent)
+    ? targetPercent
+    : figure("Target Prometheus memory utilization", "%")`100 − {headroom percentage}${headroomPercent}`;
   const gb = figure("Prometheus and kube-state-metrics memory (all series)", "GB")`
     ${demand.prometheusMemoryGB} + ${demand.stateMetricsMemoryGB}`;
   return {
     vcpu: figure("CPU required per Prometheus replica", "cores", withHeadroom, cores, limit("controller-cpu")),
-    memoryGiB: figure("Memory required per Prometheus replica", "GiB", gibForUse, share, gb)
+    memoryGiB: figure("Memory required per Prometheus replica", "GiB", requiredMemoryFormula, share, gb)
   };
 }
 
-/** The disk of a node that a Prometheus may run on: its volume and the node's own system. */
-export function metricsDisk(site: NodeSizingInput): Operand {
-  const {demand, context, dedicated} = site;
+/** Returns the disk size (GB) of a shared node, including a Prometheus volume unless Prometheus has dedicated nodes. */
+export function metricsDisk(group: NodeSizingInput): Operand {
+  const {demand, context, dedicated} = group;
   if (dedicated?.observability) return context.rule("node-storage-floor");
-  return diskFor(site, prometheusVolume(demand.prometheusDiskGB, context));
+  return sizeDiskWithVolumes(group, prometheusVolume(demand.prometheusDiskGB, context));
 }
 
-function diskFor(site: NodeSizingInput, volumes: Operand): Operand {
-  const {rule} = site.context;
-  const both = columnOf(site, "storageGB", sum, volumes, rule("node-system-storage"));
-  return columnOf(site, "storageGB", largest, rule("node-storage-floor"), both);
+function sizeDiskWithVolumes(group: NodeSizingInput, volumes: Operand): Operand {
+  const {rule} = group.context;
+  const both = dimensionFigure(group, "storageGB", sum, volumes, rule("node-system-storage"));
+  return dimensionFigure(group, "storageGB", largest, rule("node-storage-floor"), both);
 }
 
-/** Each of the replicas takes several nodes where it is larger, with all that shares its node, than the largest node. */
-function replicasFor(site: NodeSizingInput, need: Resources<Operand>): Operand {
+/** Counts the nodes for the Prometheus replicas. A replica needs several if its load exceeds the maximum node size. */
+function countReplicaNodes(group: NodeSizingInput, need: Resources<Operand>): Operand {
   const nodes = mapResources(
-    (key) => columnOf(site, "nodes")`
-      {replicas}${site.context.rule("prometheus-replicas")}
-      × max(1, ceil({replica size}${need[key]} / {largest node size}${site.largest[key]}))`
+    (key) => dimensionFigure(group, "nodes")`
+      {replicas}${group.context.rule("prometheus-replicas")}
+      × max(1, ceil({replica size}${need[key]} / {largest node size}${group.largest[key]}))`
   );
-  return columnOf(site, "nodes", largest, nodes.vcpu, nodes.memoryGiB);
+  return dimensionFigure(group, "nodes", largest, nodes.vcpu, nodes.memoryGiB);
 }
 
-/** Two replicas of Prometheus, a node each, and the controllers where they run here as well. */
-export function metricsSizes(site: NodeSizingInput, withControllers: boolean): Sizes {
-  const [metrics, room] = [metricsRoom(site), controllerRoom(site)];
-  const nodes = site.shared ?? site.context.rule("controller-nodes");
+/** Sizes nodes that each run one Prometheus replica and, if `withControllers` is set, also share the controllers. */
+export function metricsSizes(group: NodeSizingInput, withControllers: boolean): Sizes {
+  const metrics = computePrometheusReplicaCapacity(group);
+  const capacity = computeControllerCapacity(group);
+  const nodes = group.shared ?? group.context.rule("controller-nodes");
   const size = (key: AmountKey) =>
     withControllers
-      ? columnOf(site, key, perNode, room[key], nodes, metrics[key])
-      : columnOf(site, key, roundedUp, metrics[key]);
-  const onOne = withControllers ? amountBy("Prometheus and controller requirements", sum, metrics, room) : metrics; // the other is lost
+      ? dimensionFigure(group, key, perNodeLoadFormula, capacity[key], nodes, metrics[key])
+      : dimensionFigure(group, key, roundedUp, metrics[key]);
+
+  // With one of two nodes down, the other runs a Prometheus replica and all controllers.
+  const peakNodeLoad = withControllers
+    ? amountBy("Prometheus and controller requirements", sum, metrics, capacity)
+    : metrics;
   return {
-    nodes: replicasFor(site, onOne),
-    ...mapResources((key) => clampNodeSize(site, key, size(key))),
-    storageGB: metricsDisk(site)
+    nodes: countReplicaNodes(group, peakNodeLoad),
+    ...mapResources((key) => clampNodeSize(group, key, size(key))),
+    storageGB: metricsDisk(group)
   };
 }
 
-export function prometheusSizes(site: NodeSizingInput): Sizes {
-  const {demand, context} = site;
-  const [metrics, {eachNode}] = [metricsRoom(site), resolvePlatform(context)];
-  const [replicas, nodes] = [context.rule("prometheus-replicas"), prometheusNodes(demand, context)];
-  const parts = prometheusShardCount(demand, true, context);
-  const filled = prometheusNodes(demand, context, machinesFilled);
-  const size = (key: AmountKey) => columnOf(site, key)`
-    ceil({replicas}${replicas} × {replica size}${metrics[key]} / {nodes before rounding}${filled}
+export function prometheusSizes(group: NodeSizingInput): Sizes {
+  const {demand, context} = group;
+  const metrics = computePrometheusReplicaCapacity(group);
+  const {eachNode} = resolvePlatform(context);
+  const replicas = context.rule("prometheus-replicas");
+  const nodes = countPrometheusNodes(demand, context);
+  const shards = prometheusShardCount(demand, true, context);
+  const fractionalNodes = countPrometheusNodes(demand, context, machinesFilled);
+  const size = (key: AmountKey) => dimensionFigure(group, key)`
+    ceil({replicas}${replicas} × {replica size}${metrics[key]} / {nodes before rounding}${fractionalNodes}
     + {per-node overhead}${eachNode[key]})`;
+
   // Like CPU and memory, the disk is sized for a full node, so that adding a node does not shrink the others.
-  const kept = figure("Data per Prometheus shard on a full node", "GB")`
-    {total data}${demand.prometheusDiskGB} / {shards}${parts} × {nodes}${nodes} / {nodes before rounding}${filled}`;
+  const dataPerShard = figure("Data per Prometheus shard on a full node", "GB")`
+    {total data}${demand.prometheusDiskGB} / {shards}${shards} × {nodes}${nodes} / {nodes before rounding}${fractionalNodes}`;
   const volumes = figure("Prometheus volume capacity per node", "GB")`
-    {replicas}${replicas} × {shards}${parts} / {nodes}${nodes} × {volume size}${prometheusVolume(kept, context)}`;
+    {replicas}${replicas} × {shards}${shards} / {nodes}${nodes} × {volume size}${prometheusVolume(dataPerShard, context)}`;
+
   return {
     nodes,
-    ...mapResources((key) => clampNodeSize(site, key, size(key))),
-    storageGB: diskFor(site, volumes)
+    ...mapResources((key) => clampNodeSize(group, key, size(key))),
+    storageGB: sizeDiskWithVolumes(group, volumes)
   };
 }
 
-/** Two workers for what has no nodes of its own: one carries the controllers, each a Prometheus. */
-export function workerSizes(site: NodeSizingInput): Sizes {
-  const {dedicated, context} = site;
-  if (!dedicated?.observability) return metricsSizes(site, !dedicated?.controllers);
-  return dedicated.controllers ? smallestNodes(context) : controllerSizes(site);
+/** Sizes the workers of a cluster without platform components. They run the tiers that have no dedicated nodes. */
+export function workerSizes(group: NodeSizingInput): Sizes {
+  const {dedicated, context} = group;
+  if (!dedicated?.observability) return metricsSizes(group, !dedicated?.controllers);
+  return dedicated.controllers ? smallestNodes(context) : controllerSizes(group);
 }
 
 export function smallestNodes({rule}: SizingContext): Sizes<Value> {
@@ -363,110 +456,149 @@ export function smallestNodes({rule}: SizingContext): Sizes<Value> {
   };
 }
 
-/** What controllers and metrics ask for on these nodes; a platform that was measured has the metrics in what it uses. */
+/**
+ * Returns the requests of the controllers and of monitoring, for those that run on shared nodes. Monitoring is omitted
+ * if the platform's measured usage already includes it.
+ */
 export function sharedRequests(
   {demand, context, dedicated}: NodeSizingInput,
   platform: Platform
 ): Resources<Operand>[] {
   const controllers = {vcpu: demand.controllerCores, memoryGiB: demand.controllerMemoryGiB};
-  const hasMetrics = dedicated?.observability || platform.row.sizedBy === "use";
+  const isMonitoringCounted = dedicated?.observability || platform.row.sizedBy === "use";
   return [
     ...(dedicated?.controllers ? [] : [controllers]),
-    ...(hasMetrics ? [] : [monitoringRequests(platform, demand, context)])
+    ...(isMonitoringCounted ? [] : [monitoringRequests(platform, demand, context)])
   ];
 }
 
-const carried = "max({cores} / {usable cores per worker}, {memory} / {usable memory per worker})";
-const usualWorkers = formula(`max({minimum workers}, ceil(${carried}) + 1)`);
-const largerWorkers = formula(
-  `max(ceil({minimum workers} / {size multiplier}), ceil(${carried} / {size multiplier}) + 1)`
+const workerLoadExpression = "max({cores} / {usable cores per worker}, {memory} / {usable memory per worker})";
+const standardWorkerCountFormula = formula(`max({minimum workers}, ceil(${workerLoadExpression}) + 1)`);
+const enlargedWorkerCountFormula = formula(
+  `max(ceil({minimum workers} / {size multiplier}), ceil(${workerLoadExpression} / {size multiplier}) + 1)`
 );
 
-/** The disk of a worker: of the usual size its own, and its part of the platform's volumes; a larger one has as much more. */
+/** Computes a worker's disk: its base disk plus its share of the platform's volumes. */
 const diskWithVolumes = formula("{base disk} + ceil({platform volumes} / {workers})");
-const largerDisk = formula("({base disk} + ceil({platform volumes} / {workers})) × {size multiplier}");
+const enlargedDiskFormula = formula("({base disk} + ceil({platform volumes} / {workers})) × {size multiplier}");
 
-/** As many of the usual size as carry what is asked for and what runs on every node, and one to spare. */
-export function platformWorkerSizes(site: NodeSizingInput, platform: Platform): Sizes {
-  const {demand, context} = site;
+/** Sizes platform workers: enough standard workers for all requests and per-node overhead, plus one spare. */
+export function platformWorkerSizes(group: NodeSizingInput, platform: Platform): Sizes {
+  const {demand, context} = group;
   const {rule} = context;
-  const usual = defaultWorkerSize(context);
-  const room = allocatableOnWorker(platform, context);
-  const requests = [platformRequests(platform, demand, context), ...sharedRequests(site, platform)];
-  const all = mapResources((key) => columnOf(site, key, sum, ...requests.map((amount) => amount[key])));
-  const times = workerSizeMultiplier(site, usual.memoryGiB, room.memoryGiB);
-  const isUsual = holdsForAllSamples((factor) => factor === 1, times);
-  const least =
+  const standardSize = defaultWorkerSize(context);
+  const capacity = allocatableOnWorker(platform, context);
+  const requests = [platformRequests(platform, demand, context), ...sharedRequests(group, platform)];
+  const totalRequests = mapResources((key) =>
+    dimensionFigure(group, key, sum, ...requests.map((amount) => amount[key]))
+  );
+
+  const multiplier = workerSizeMultiplier(group, standardSize.memoryGiB, capacity.memoryGiB);
+  const isStandardSize = holdsForAllSamples((factor) => factor === 1, multiplier);
+  const minimum =
     platform.row.workers === null ? rule("controller-nodes") : fromTable(PLATFORMS, platform.row, "workers");
-  const larger = isUsual ? [] : [times];
-  const [count, disk] = isUsual ? [usualWorkers, diskWithVolumes] : [largerWorkers, largerDisk];
-  const loads = [all.vcpu, room.vcpu, all.memoryGiB, room.memoryGiB];
+  const multiplierOperand = isStandardSize ? [] : [multiplier];
+  const count = isStandardSize ? standardWorkerCountFormula : enlargedWorkerCountFormula;
+  const disk = isStandardSize ? diskWithVolumes : enlargedDiskFormula;
+  const loads = [totalRequests.vcpu, capacity.vcpu, totalRequests.memoryGiB, capacity.memoryGiB];
+
   return {
-    nodes: columnOf(site, "nodes", count, least, ...larger, ...loads),
-    ...mapResources((key) => (isUsual ? usual[key] : columnOf(site, key, product, times, usual[key]))),
-    storageGB: columnOf(site, "storageGB", disk, metricsDisk(site), platform.storageGB, least, ...larger)
+    nodes: dimensionFigure(group, "nodes", count, minimum, ...multiplierOperand, ...loads),
+    ...mapResources((key) =>
+      isStandardSize ? standardSize[key] : dimensionFigure(group, key, product, multiplier, standardSize[key])
+    ),
+    storageGB: dimensionFigure(
+      group,
+      "storageGB",
+      disk,
+      metricsDisk(group),
+      platform.storageGB,
+      minimum,
+      ...multiplierOperand
+    )
   };
 }
 
 /**
- * A machine for each member of etcd, and everything on them, as a small fleet on hosts that are there needs no more: all fits with one lost, and with
- * what is to be kept free. They grow with the fleet into control plane and workers; undefined beyond that.
+ * Sizes a compact cluster for a small fleet on existing hosts: one node per etcd member, each running everything.
+ * The load fits with one node down, and also with headroom when all nodes are up. The nodes grow with the fleet
+ * toward the total size of a separate control plane and workers.
+ *
+ * @returns `undefined` if the fleet or platform requires a separate control plane and workers
  */
-export function smallFleetSizes(site: NodeSizingInput, platform: Platform): Sizes | undefined {
-  const {demand, context} = site;
+export function smallFleetSizes(group: NodeSizingInput, platform: Platform): Sizes | undefined {
+  const {demand, context} = group;
   const {scenario, rule, input} = context;
   const {sizedBy, workers} = platform.row;
-  const isAnywhere = scenario.priceBook === "onprem" && scenario.hosts === "existing";
-  if (!isAnywhere || sizedBy !== "requests" || workers !== null || !platform.components.length) return undefined;
-  const [from, to] = [rule("small-fleet-clusters"), rule("usual-fleet-clusters")];
+  const isOnExistingHosts = scenario.priceBook === "onprem" && scenario.hosts === "existing";
+  if (!isOnExistingHosts || sizedBy !== "requests" || workers !== null || !platform.components.length) return undefined;
+
+  const from = rule("small-fleet-clusters");
+  const to = rule("usual-fleet-clusters");
   if (!branchOn((clusters, end) => clusters < end, demand.clusters, to)) return undefined;
-  const requests = [platformRequests(platform, demand, context), ...sharedRequests(site, platform)];
-  const [nodes, free] = [etcdMembersOf(context), input("headroomPercent")];
-  const servers = {
-    vcpu: columnOf(site, "vcpu", sum, ...["api-server", "control-plane", "etcd"].map((id) => rule(`${id}-request`))),
-    memoryGiB: columnOf(
-      site,
+
+  const requests = [platformRequests(platform, demand, context), ...sharedRequests(group, platform)];
+  const nodes = etcdMembersOf(context);
+  const headroomPercent = input("headroomPercent");
+  const controlPlaneUsage = {
+    vcpu: dimensionFigure(
+      group,
+      "vcpu",
+      sum,
+      ...["api-server", "control-plane", "etcd"].map((id) => rule(`${id}-request`))
+    ),
+    memoryGiB: dimensionFigure(
+      group,
       "memoryGiB"
     )`{API server memory}${demand.apiServerMemoryGB} GB in GiB + {etcd memory}${demand.etcdMemoryGiB}`
   };
+
   const floor = smallestNodes(context);
-  const later = figure("Workers required once the fleet grows", "nodes")`
+  const futureWorkers = figure("Workers required once the fleet grows", "nodes")`
     min({standard count}${rule("control-plane-nodes")},
-    {calculated count}${estimateOf(platformWorkerSizes(site, platform).nodes).likely})`;
-  const usual = eachAmount(
+    {calculated count}${estimateOf(platformWorkerSizes(group, platform).nodes).likely})`;
+  const standardSize = eachAmount(
     "Standard worker capacity per node",
-    (of, key) => of`
-      floor({workers}${later} × {worker size}${defaultWorkerSize(context)[key]} / {nodes}${nodes})`
+    (tag, key) => tag`
+      floor({workers}${futureWorkers} × {worker size}${defaultWorkerSize(context)[key]} / {nodes}${nodes})`
   );
+
   const sizes = mapResources((key) => {
-    const all = columnOf(site, key, sum, ...requests.map((amount) => amount[key]));
-    const needed = columnOf(site, key)`
-      ceil(max({total requests}${all} / ({nodes}${nodes} × (1 − {headroom}${free}%)), {total requests} / ({nodes} − 1))
-      + {per-node overhead}${platform.eachNode[key]} + {control plane usage}${servers[key]})`;
-    return columnOf(site, key)`
-      max({required size}${needed}, {smallest node size}${floor[key]} + ceil({worker capacity per node}${usual[key]}
+    const totalRequests = dimensionFigure(group, key, sum, ...requests.map((amount) => amount[key]));
+    const needed = dimensionFigure(group, key)`
+      ceil(max({total requests}${totalRequests} / ({nodes}${nodes} × (1 − {headroom}${headroomPercent}%)), {total requests} / ({nodes} − 1))
+      + {per-node overhead}${platform.eachNode[key]} + {control plane usage}${controlPlaneUsage[key]})`;
+    return dimensionFigure(group, key)`
+      max({required size}${needed}, {smallest node size}${floor[key]} + ceil({worker capacity per node}${standardSize[key]}
       × max(0, {clusters}${demand.clusters} − {small fleet threshold}${from})
       / ({standard fleet threshold}${to} − {small fleet threshold})))`;
   });
-  const isMore = (key: AmountKey) =>
-    branchOn((size, least, worker) => size > least + worker, estimateOf(sizes[key]).likely, floor[key], usual[key]);
-  if (isMore("vcpu") || isMore("memoryGiB")) return undefined;
+
+  const exceedsSeparateLayout = (key: AmountKey) =>
+    branchOn(
+      (size, minimum, worker) => size > minimum + worker,
+      estimateOf(sizes[key]).likely,
+      floor[key],
+      standardSize[key]
+    );
+  if (exceedsSeparateLayout("vcpu") || exceedsSeparateLayout("memoryGiB")) return undefined;
+
   return {
     nodes,
     ...sizes,
-    storageGB: columnOf(site, "storageGB", diskWithVolumes, metricsDisk(site), platform.storageGB, nodes)
+    storageGB: dimensionFigure(group, "storageGB", diskWithVolumes, metricsDisk(group), platform.storageGB, nodes)
   };
 }
 
 /**
- * How many times the usual size a worker needs for the memory of the largest manager: a power of two, as machines are
- * sold. It is the same at every level, so that a higher one asks for more nodes and never for fewer. A Prometheus gets
- * larger nodes of its own, or is split.
+ * Returns how many times the standard size a worker must be to hold the largest controller pod. The result is a power
+ * of two, like instance sizes. It uses only the likely estimate, so a higher estimate never results in fewer nodes.
+ * Prometheus is ignored, because it is sharded or moved to dedicated nodes instead.
  */
 function workerSizeMultiplier(
-  {demand, context, largest: most, dedicated}: NodeSizingInput,
-  usual: Value,
-  room: Value
+  {demand, context, largest: maxSize, dedicated}: NodeSizingInput,
+  standardSize: Value,
+  capacity: Value
 ): Value {
   if (dedicated?.controllers) return fromScenario("controllerNodes", "Worker size multiplier", "", 1);
   const managers = [
@@ -475,23 +607,27 @@ function workerSizeMultiplier(
   ];
   const pod = figure("Largest pod memory", "GiB", largest, ...managers.map(({likely}) => likely));
   return figure("Worker size multiplier", "")`
-    2^max(0, min(floor(log2({largest node size}${most.memoryGiB} / {standard worker size}${usual})),
-    ceil(log2({largest pod memory}${pod} / {usable worker memory}${room}))))`;
+    2^max(0, min(floor(log2({largest node size}${maxSize.memoryGiB} / {standard worker size}${standardSize})),
+    ceil(log2({largest pod memory}${pod} / {usable worker memory}${capacity}))))`;
 }
 
 type EtcdClass = Catalog["etcdClasses"][number];
 
-const FILE = "upstream/etcd-hardware-classes.csv";
+const ETCD_CLASSES_FILE = "upstream/etcd-hardware-classes.csv";
 
+/**
+ * Returns the smallest of etcd's example hardware classes that covers a database size and request rate, or the largest.
+ */
 export function etcdClassFor(databaseMB: number, requestsPerSecond: number, {etcdClasses}: Catalog): EtcdClass {
   const holds = ({dataMBTo, requestsPerSecondBelow}: EtcdClass) =>
     (dataMBTo === null || databaseMB <= dataMBTo) &&
     (requestsPerSecondBelow === null || requestsPerSecond < requestsPerSecondBelow);
   const found = etcdClasses.find(holds) ?? etcdClasses.at(-1);
-  if (!found) throw new Error(`${FILE}: no rows`);
+  if (!found) throw new Error(`${ETCD_CLASSES_FILE}: no rows`);
   return found;
 }
 
+/** Creates a formula that returns an etcd hardware class's vCPU unchanged and explains why the class was selected. */
 export function vcpuOfClass(id: string): Formula {
   return {
     prose: "looked-up",
@@ -502,39 +638,52 @@ export function vcpuOfClass(id: string): Formula {
   };
 }
 
-/** The vCPU of an etcd member by its requests; what it stores takes memory and disk, not CPU. */
-function etcdVcpu({demand, context: {catalog}}: NodeSizingInput): Estimate<Value> {
+/** Returns the vCPU per etcd member, based on the request rate alone. Stored data affects only memory and disk. */
+function selectEtcdVcpu({demand, context: {catalog}}: NodeSizingInput): Estimate<Value> {
   return eachLevel((level) => {
     const requests = demand.peakWritesPerSecond[level];
     const row = branchOn((perSecond) => etcdClassFor(0, perSecond, catalog), requests);
-    return figure("vCPU per etcd member", "vCPU", vcpuOfClass(row.id), fromTable(FILE, row, "vcpu"), requests);
+    return figure(
+      "vCPU per etcd member",
+      "vCPU",
+      vcpuOfClass(row.id),
+      fromTable(ETCD_CLASSES_FILE, row, "vcpu"),
+      requests
+    );
   });
 }
 
-/** Whole GB, of which what is kept fills a share. The configuration claims it, and the disk has room for it. */
-export function prometheusVolume<Kept extends Operand>(
-  keptGB: Kept,
+/** Returns the Prometheus volume size in whole GB, such that the retained data fills only the target share of it. */
+export function prometheusVolume<Retained extends Operand>(
+  retainedGB: Retained,
   {rule}: Pick<SizingContext, "rule">
-): Result<[Kept]>;
-export function prometheusVolume(keptGB: Operand, {rule}: Pick<SizingContext, "rule">): Operand {
+): Result<[Retained]>;
+export function prometheusVolume(retainedGB: Operand, {rule}: Pick<SizingContext, "rule">): Operand {
   const needed = figure(
     "Disk required per Prometheus instance",
     "GB",
     withHeadroom,
-    keptGB,
+    retainedGB,
     rule("prometheus-disk-share")
   );
   return figure("Prometheus volume size", "GB", roundedUp, needed);
 }
 
-/** What the metrics of a management cluster take: the demand's, or what the platform's own Prometheus asks for. */
-export function monitoringRequests({prometheus}: Platform, demand: DemandValues, {rule}: SizingContext) {
+/**
+ * Returns the total monitoring requests: the estimated demand, or the platform's Prometheus requests if they are
+ * higher.
+ */
+export function monitoringRequests(
+  {prometheus}: Platform,
+  demand: DemandValues,
+  {rule}: SizingContext
+): Resources<Operand> {
   const replicas = rule("prometheus-replicas");
-  const found = {
+  const estimated = {
     vcpu: figure("CPU of all Prometheus replicas", "cores", product, replicas, demand.prometheusCores),
     memoryGiB: figure("Memory of all Prometheus replicas and kube-state-metrics", "GiB")`
       ({replicas}${replicas} × {memory per replica}${demand.prometheusMemoryGB}
       + {kube-state-metrics memory}${demand.stateMetricsMemoryGB}) GB in GiB`
   };
-  return prometheus ? amountBy<Operand>("Monitoring requests", largest, ownRequest(prometheus), found) : found;
+  return prometheus ? amountBy<Operand>("Monitoring requests", largest, ownRequest(prometheus), estimated) : estimated;
 }

@@ -1,3 +1,5 @@
+// Chooses the layout, distributes management clusters over regions, and gives each one its share of the fleet.
+
 import type {TierId} from "../../catalog/vocabulary.js";
 import {apportion, evenShare, regionSeats, seatsOf} from "../../engine/apportion.js";
 import {ceilingOfRatio, sum, sumValues} from "../../engine/common-formulas.js";
@@ -12,61 +14,72 @@ import type {FleetShare, PartLoad, SizingContext} from "../base/context.js";
 import type {Advice} from "../base/guide.js";
 import {restoreExceedsOutageBudget} from "./recovery-time.js";
 
+/** The arrangement of the management clusters, after "auto" has been resolved. */
 export type Layout = Exclude<(typeof layouts)[number], "auto">;
 
+/** The number of management clusters, their layout and their distribution over regions. */
 export interface Placement {
   readonly layout: Layout;
   readonly clusters: Value;
   readonly regions: readonly ManagedRegion[];
-  /** Namespace shards of the controllers in each management cluster; 1 unless the layout is sharded. */
+  /** The number of controller namespace shards in each management cluster. It is 1 unless the layout is sharded. */
   readonly shards: Value;
-  /** Whether limits that more management clusters mend, or by demand their size, raised their number. */
+  /** Whether management clusters were added to stay within a limit or within the maximum cluster size. */
   readonly raised: boolean;
-  /** Where the fleet is split: each part with management clusters of its own. `regions` has their sums. */
+  /** The subfleets with separate management clusters, if the fleet is split. `regions` then holds their totals. */
   readonly environments?: readonly ManagedEnvironment[];
 }
 
-/** Environments that share management clusters; the layout is that of these alone. */
+/** A group of environments that share management clusters, with the layout of that group. */
 interface ManagedEnvironment extends Pick<Placement, "layout" | "regions">, RegionLoad {
-  /** Of its management clusters. */
+  /** The IDs of the group's management clusters. */
   readonly ids: readonly string[];
 }
 
+/** The final placement of a plan's management clusters, including the canary. */
 export interface Management extends Placement {
-  /** The guide's tables that size the management clusters, each once, smaller ones first. */
+  /** The distinct guide tables that size the management clusters, smallest first. */
   readonly sizedAs: readonly Exclude<TierId, "extreme">[];
-  /** The region of a small management cluster to try upgrades on. It is in the bill, and not among `clusters`. */
+  /** The region of the canary management cluster, if there is one. The BOM includes it, but `clusters` does not. */
   readonly canary?: string;
 }
 
+/** The workload clusters and machines that run in one region. */
 export interface RegionLoad {
   readonly name: string;
   readonly workloadClusters: Value;
   readonly machines: Value;
 }
 
-/** A region with what lies in it; a region without management cluster of its own is managed from `managedFrom`. */
+/** A region with its management clusters. `managedFrom` names the region that manages its workload clusters. */
 export interface ManagedRegion extends RegionLoad {
   readonly managementClusters: Value;
   readonly managedFrom: string;
 }
 
-/** Unless advised, there are several only where they are set or raised, or something forbids one for all. */
-function layoutOf(context: SizingContext, count: Scenario["managementClusters"], advice: Advice | undefined): Layout {
+/** Resolves the layout. It is "single" unless the guide, the cluster count or a requirement calls for more clusters. */
+function resolveLayout(
+  context: SizingContext,
+  count: Scenario["managementClusters"],
+  advice: Advice | undefined
+): Layout {
   const {scenario} = context;
   if (scenario.layout !== "auto") return scenario.layout;
   if (advice?.isHierarchical) return "hierarchical";
-  const areAskedFor =
-    count === "auto" ? takesOneInEachRegion(scenario) || needsSecondManagementCluster(context) : count > 1;
-  if (!(advice || areAskedFor || hasResidencyElsewhere(scenario))) return "single";
+  const needsSeveral =
+    count === "auto" ? needsClusterPerRegion(scenario) || needsSecondManagementCluster(context) : count > 1;
+  if (!(advice || needsSeveral || hasResidencyElsewhere(scenario))) return "single";
   return scenario.regions.length > 1 ? "regional" : "multi";
 }
 
-/** Whether clusters must be managed from inside a region other than the first, from which one for all would manage them. */
+/**
+ * Returns whether a data residency rule applies outside the first region, where a single management cluster would run.
+ */
 export function hasResidencyElsewhere({residency, regions}: Pick<Scenario, "residency" | "regions">): boolean {
   return residency.length > 0 && regions.slice(1).some(({name}) => residency.includes(name));
 }
 
+/** Returns whether any workload control planes run as pods on the management clusters. */
 export function hostsControlPlanes(scenario: Scenario): boolean {
   const {hostedControlPlanes, classes} = scenario;
   return (
@@ -75,41 +88,48 @@ export function hostsControlPlanes(scenario: Scenario): boolean {
   );
 }
 
-const takesOneInEachRegion = (scenario: Scenario) =>
+const needsClusterPerRegion = (scenario: Scenario) =>
   scenario.regions.length > 1 && (!scenario.remoteManagement || hostsControlPlanes(scenario));
 
-/** One cannot go before itself, nor stand in for itself. */
-export const needsSecondManagementCluster = (context: SizingContext) =>
+/** Returns whether a staged upgrade or the tolerated outage requires at least two management clusters. */
+export const needsSecondManagementCluster = (context: SizingContext): boolean =>
   context.scenario.upgradeFirst === "part" || restoreExceedsOutageBudget(context);
 
+/** Returns whether a layout puts all management clusters in the first region. */
 export function inOneRegion(layout: Layout): boolean {
   return layout === "single" || layout === "sharded" || layout === "multi";
 }
 
+/** Creates a formula that returns the management cluster count found by the solver and explains how it was chosen. */
 export function raisedTo(count: number): Formula {
   return {
     prose: "searched",
     names: ["initial count"],
-    write: (wanted) =>
-      `smallest count (at least ${wanted}) that preserves headroom on every limit that scaling out relieves`,
+    write: (initialCount) =>
+      `smallest count (at least ${initialCount}) that preserves headroom on every limit that scaling out relieves`,
     apply: () => count
   };
 }
 
-/** `raise` is the number of management clusters where limits ask for more. */
-export function placeManagementClusters(context: SizingContext, advice?: Advice, raise?: number): Placement {
+/**
+ * Chooses the layout and the number of management clusters, and distributes them over the regions.
+ *
+ * @param solvedCount the count to use instead of the initial one, when limits require more management clusters
+ */
+export function placeManagementClusters(context: SizingContext, advice?: Advice, solvedCount?: number): Placement {
   const {scenario} = context;
-  const layout = layoutOf(context, raise ?? scenario.managementClusters, advice);
-  const wanted = countManagementClusters(layout, advice, context);
+  const layout = resolveLayout(context, solvedCount ?? scenario.managementClusters, advice);
+  const initialCount = countManagementClusters(layout, advice, context);
   const clusters =
-    raise === undefined
-      ? wanted
-      : figure("Management clusters required to stay within limits", "clusters", raisedTo(raise), wanted);
+    solvedCount === undefined
+      ? initialCount
+      : figure("Management clusters required to stay within limits", "clusters", raisedTo(solvedCount), initialCount);
+
   return {
     layout,
     clusters,
-    regions: placed(layout, clusters, context),
-    raised: raise !== undefined,
+    regions: distributeManagementClusters(layout, clusters, context),
+    raised: solvedCount !== undefined,
     shards: countShards(layout, context)
   };
 }
@@ -118,17 +138,17 @@ function countManagementClusters(layout: Layout, advice: Advice | undefined, con
   const {input} = context;
   if (layout === "single" || layout === "sharded")
     return fromScenario("layout", `One management cluster (${upperFirst(layout)} layout)`, "clusters", 1);
-  const wanted = wantedManagementClusters(advice, context);
-  if (holdsForAllSamples((count, clusters) => count <= clusters, wanted, input("clusters"))) return wanted;
+  const initialCount = computeInitialCount(advice, context);
+  if (holdsForAllSamples((count, clusters) => count <= clusters, initialCount, input("clusters"))) return initialCount;
   return figure("Management clusters, capped at the workload cluster count", "clusters")`
-    min(${wanted}, ${input("clusters")})`;
+    min(${initialCount}, ${input("clusters")})`;
 }
 
-function wantedManagementClusters(advice: Advice | undefined, context: SizingContext): Value {
+function computeInitialCount(advice: Advice | undefined, context: SizingContext): Value {
   const {managementClusters, regions, upgradeFirst} = context.scenario;
   if (managementClusters !== "auto")
     return fromScenario("managementClusters", "Management clusters (your setting)", "clusters", managementClusters);
-  const places =
+  const minimumCount =
     regions.length < 2 && needsSecondManagementCluster(context)
       ? fromScenario(
           upgradeFirst === "part" ? "upgradeFirst" : "outageMinutes",
@@ -137,12 +157,15 @@ function wantedManagementClusters(advice: Advice | undefined, context: SizingCon
           2
         )
       : fromScenario("regions", "Number of regions", "regions", regions.length);
-  const wanted = figure("Management clusters", "clusters");
-  return advice ? wanted`max(${places}, ${advice.counts[0]}, ${advice.counts[1]})` : wanted`${places}`;
+
+  const initialCount = figure("Management clusters", "clusters");
+  return advice
+    ? initialCount`max(${minimumCount}, ${advice.counts[0]}, ${advice.counts[1]})`
+    : initialCount`${minimumCount}`;
 }
 
-/** In one region all stand in the first; else they are spread as the clusters are. */
-function placed(layout: Layout, clusters: Value, context: SizingContext): ManagedRegion[] {
+/** Distributes management clusters in proportion to the regions' shares, or puts all in the first region. */
+function distributeManagementClusters(layout: Layout, clusters: Value, context: SizingContext): ManagedRegion[] {
   const {scenario, input} = context;
   const {regions} = scenario;
   const first = regions[0]?.name ?? "";
@@ -156,56 +179,59 @@ function placed(layout: Layout, clusters: Value, context: SizingContext): Manage
         managedFrom: first
       }
     ];
-  const isSpread = !inOneRegion(layout);
-  const managers = isSpread ? branchOn((count) => seatsIn(count, regions), clusters) : [1];
-  const shares = sharesOf(regions);
+
+  const isMultiRegion = !inOneRegion(layout);
+  const countsByRegion = isMultiRegion ? branchOn((count) => allocateToRegions(count, regions), clusters) : [1];
+  const shares = getRegionShares(regions);
   const none = fromScenario("layout", "No management clusters outside the first region", "clusters", 0);
-  const seats = (name: string, index: number) =>
+  const allocation = (name: string, index: number) =>
     figure(`Management clusters in ${name}`, "clusters", regionSeats(index), clusters, ...shares);
-  return loadsIn(context).map(({name, ...load}, index) => ({
+
+  return getRegionLoads(context).map(({name, ...load}, index) => ({
     name,
-    managementClusters: isSpread ? seats(name, index) : index ? none : clusters,
+    managementClusters: isMultiRegion ? allocation(name, index) : index ? none : clusters,
     ...load,
-    managedFrom: regions[managerOf(index, managers)]?.name ?? name
+    managedFrom: regions[findManagingRegionIndex(index, countsByRegion)]?.name ?? name
   }));
 }
 
-/** What runs in each region, by the shares; machines go to regions that have clusters, which of few not all have. */
+/** Divides clusters and machines among regions by their shares. A region that gets no clusters gets no machines. */
 export function regionLoads(regions: Scenario["regions"], fleet: PartLoad): RegionLoad[] {
-  const shares = sharesOf(regions);
-  const counts = branchOn((count) => seatsIn(count, regions), fleet.clusters);
-  const settled = regions.flatMap((_, index) => (counts[index] ? [index] : []));
-  const settledShares = settled.flatMap((index) => shares[index] ?? []);
+  const shares = getRegionShares(regions);
+  const counts = branchOn((count) => allocateToRegions(count, regions), fleet.clusters);
+  const populated = regions.flatMap((_, index) => (counts[index] ? [index] : []));
+  const populatedShares = populated.flatMap((index) => shares[index] ?? []);
+
   return regions.map(({name}, index) => {
-    const seats = (what: string, unit: string, house: Value, among: readonly Value[], at: number) =>
-      figure(`${what} in ${name}`, unit, regionSeats(at), house, ...among);
+    const allocation = (quantity: string, unit: string, total: Value, weights: readonly Value[], at: number) =>
+      figure(`${quantity} in ${name}`, unit, regionSeats(at), total, ...weights);
     return {
       name,
-      workloadClusters: seats("Workload clusters", "clusters", fleet.clusters, shares, index),
-      machines: settled.includes(index)
-        ? seats("Machines", "machines", fleet.machines, settledShares, settled.indexOf(index))
+      workloadClusters: allocation("Workload clusters", "clusters", fleet.clusters, shares, index),
+      machines: populated.includes(index)
+        ? allocation("Machines", "machines", fleet.machines, populatedShares, populated.indexOf(index))
         : fromScenario("clusters", `No clusters or machines in ${name}`, "machines", 0)
     };
   });
 }
 
-/** However many management clusters are tried. */
-const loadsIn = memoize(({scenario, input}: SizingContext) =>
+/** Returns the load per region. It is cached, because it is the same for every management cluster count tried. */
+const getRegionLoads = memoize(({scenario, input}: SizingContext) =>
   regionLoads(scenario.regions, {clusters: input("clusters"), machines: input("machines")})
 );
 
-function sharesOf(regions: Scenario["regions"]): Value[] {
+function getRegionShares(regions: Scenario["regions"]): Value[] {
   return regions.map(({name, share}) => fromScenario("regions", `Fleet share in ${name}`, "", share));
 }
 
-function seatsIn(house: number, regions: Scenario["regions"]): readonly number[] {
-  return seatsOf(house, ...regions.map(({share}) => share));
+function allocateToRegions(total: number, regions: Scenario["regions"]): readonly number[] {
+  return seatsOf(total, ...regions.map(({share}) => share));
 }
 
-/** The region that manages the one at an index: itself, else the nearest listed before, else the first one after. */
-function managerOf(index: number, managers: readonly number[]): number {
-  for (let i = index; i >= 0; i--) if (managers[i]) return i;
-  return managers.findIndex(Boolean);
+/** Returns the index of a region's managing region: itself, else the closest earlier one, else the first later one. */
+function findManagingRegionIndex(index: number, countsByRegion: readonly number[]): number {
+  for (let i = index; i >= 0; i--) if (countsByRegion[i]) return i;
+  return countsByRegion.findIndex(Boolean);
 }
 
 function countShards(layout: Layout, {scenario: {shards}, rule, input}: SizingContext): Value {
@@ -214,62 +240,70 @@ function countShards(layout: Layout, {scenario: {shards}, rule, input}: SizingCo
   return figure("Namespace shards", "shards", ceilingOfRatio, input("clusters"), rule("clusters-per-shard"));
 }
 
-/** The management clusters with their parts: inside a region as even as whole numbers allow, larger first. */
+/**
+ * Returns each management cluster's share of the fleet. Shares within a region are as even as possible, largest first.
+ */
 export function splitFleet({regions, environments}: Pick<Placement, "regions" | "environments">): FleetShare[] {
   let numbered = 0;
-  const partsIn = (region: ManagedRegion, _: number, regions: readonly ManagedRegion[]) => {
+  const splitRegion = (region: ManagedRegion, _: number, regions: readonly ManagedRegion[]) => {
     const managed = regions.filter(({managedFrom}) => managedFrom === region.name);
-    const total = (unit: string, of: (region: ManagedRegion) => Value) =>
-      sumValues(`All ${unit} managed from ${region.name}`, unit, managed.map(of));
+    const total = (unit: string, getValue: (region: ManagedRegion) => Value) =>
+      sumValues(`All ${unit} managed from ${region.name}`, unit, managed.map(getValue));
     const clusters = total("clusters", ({workloadClusters}) => workloadClusters);
     const machines = total("machines", ({machines}) => machines);
+
     const count = numberOf(region.managementClusters);
     return Array.from({length: count}, (_, index) => {
-      const part = (label: string, unit: string, whole: Value) =>
+      const divideEvenly = (label: string, unit: string, whole: Value) =>
         count === 1 ? whole : figure(label, unit, evenShare(index), whole, region.managementClusters);
       const id = `mc${++numbered}`;
       return {
         id,
         region: region.name,
-        clusters: part(`Workload clusters managed by ${id}`, "clusters", clusters),
-        machines: part(`Machines managed by ${id}`, "machines", machines)
+        clusters: divideEvenly(`Workload clusters managed by ${id}`, "clusters", clusters),
+        machines: divideEvenly(`Machines managed by ${id}`, "machines", machines)
       };
     });
   };
-  return environments ? environments.flatMap((one) => one.regions.flatMap(partsIn)) : regions.flatMap(partsIn);
+  return environments
+    ? environments.flatMap((environment) => environment.regions.flatMap(splitRegion))
+    : regions.flatMap(splitRegion);
 }
 
-/** The regions of each environment by themselves: one may be managed from afar where another is not. */
+/** Lists the regions, once per subfleet, because a region can be managed locally in one and remotely in another. */
 export const managedRegions = <Region>(management: {
   readonly regions: readonly Region[];
   readonly environments?: readonly {readonly regions: readonly Region[]}[];
-}) => management.environments?.flatMap(({regions}) => regions) ?? management.regions;
+}): readonly Region[] => management.environments?.flatMap(({regions}) => regions) ?? management.regions;
 
 /**
- * At the same machines per cluster or in the proportions of its classes. Classes with more machines than a fleet can
- * have make way for one kind of cluster with the most.
+ * Resizes a scenario to a cluster count, keeping its machines per cluster or its mix of cluster profiles. If the
+ * profiles would exceed the maximum machine count, they are replaced with uniform clusters at that maximum.
  */
 export function scaleScenario(scenario: Scenario, clusters: number): Scenario {
   const {max} = fields.machines;
   const classes = scenario.classes.length ? scaleClasses(scenario.classes, clusters) : [];
-  const alike = Math.min(max, Math.max(clusters, Math.round((scenario.machines / scenario.clusters) * clusters)));
-  const machines = classes.length ? sumOfClasses(classes).machines : alike;
+  const uniformMachines = Math.min(
+    max,
+    Math.max(clusters, Math.round((scenario.machines / scenario.clusters) * clusters))
+  );
+  const machines = classes.length ? sumOfClasses(classes).machines : uniformMachines;
   return machines > max
     ? {...scenario, classes: [], clusters, machines: max}
     : {...scenario, classes, clusters, machines};
 }
 
-/** Classes that would have none are left out. More clusters never take one from a class. */
+/** Scales cluster profiles to a total cluster count and drops empty ones. No profile shrinks as the total grows. */
 export function scaleClasses(classes: readonly ClusterClass[], clusters: number): ClusterClass[] {
   const weights = classes.map((row) => row.clusters);
-  const seats = apportion(clusters, weights);
-  return classes.flatMap((row, index) => (seats[index] ? {...row, clusters: seats[index]} : []));
+  const allocation = apportion(clusters, weights);
+  return classes.flatMap((row, index) => (allocation[index] ? {...row, clusters: allocation[index]} : []));
 }
 
-export const hasNoControlPlaneMachines = ({controlPlaneMachines}: {readonly controlPlaneMachines: number}) =>
+export const hasNoControlPlaneMachines = ({controlPlaneMachines}: {readonly controlPlaneMachines: number}): boolean =>
   controlPlaneMachines === 0;
 
-/** Those without control-plane machines, unless their control planes are hosted on the management cluster. */
+/** Counts the workload clusters whose control plane is run by a cloud service, such as EKS. */
 export function managedClusters(scenario: Scenario): Value {
   const {classes, clusters, hostedControlPlanes} = scenario;
   const none = (field: "hostedControlPlanes" | "controlPlaneMachines" | "classes") =>
@@ -279,17 +313,18 @@ export function managedClusters(scenario: Scenario): Value {
     return hasNoControlPlaneMachines(scenario)
       ? fromScenario("clusters", "Workload clusters", "clusters", clusters)
       : none("controlPlaneMachines");
+
   const managed = classes
     .filter(hasNoControlPlaneMachines)
-    .map((each) => fromScenario("classes", `Clusters in profile ${each.name}`, "clusters", each.clusters));
+    .map((profile) => fromScenario("classes", `Clusters in profile ${profile.name}`, "clusters", profile.clusters));
   if (managed.length < 2) return managed[0] ?? none("classes");
   return figure("Clusters with a managed control plane", "clusters", sum, ...managed);
 }
 
-/** The clusters of a managed service in each region: classes are spread over regions as all clusters are. */
+/** Divides the clusters with a cloud-managed control plane among regions, in the same proportions as the fleet. */
 export function managedInRegions(clusters: Value, regions: Scenario["regions"]): Value[] {
   if (regions.length < 2) return [clusters];
-  const shares = sharesOf(regions);
+  const shares = getRegionShares(regions);
   return regions.map(({name}, index) =>
     figure(`Clusters with a managed control plane in ${name}`, "clusters", regionSeats(index), clusters, ...shares)
   );
