@@ -1,3 +1,6 @@
+// Estimates the time to create all workload clusters under each possible bottleneck, such as client rate limits,
+// control plane CPU and the infrastructure provider.
+
 import type {CapiDefault} from "../catalog/reference-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {defaultRow} from "../catalog/versions.js";
@@ -18,26 +21,45 @@ import {SCALE_OUT, tunedSteps} from "./scale-out.js";
 
 export const minutesAtRate = formula("{calls} / ({calls/s} × 60)");
 
-/** Calls over the rate of the slowest client, at the defaults of the version and at the rate Metal3 set. */
-export function creationOf(part: FleetShare, context: SizingContext) {
+/** The time to create all clusters at one client QPS limit. */
+interface CreationAtQpsLimit {
+  readonly id: "default" | "tuned";
+  readonly qps: Value;
+  readonly minutes: Estimate<Value>;
+  /** The components whose QPS limit no flag can change in this version. */
+  readonly fixed: readonly CapiDefault["component"][];
+}
+
+/** The API calls needed to create all clusters, and the time that they take at the default and tuned QPS limits. */
+export interface RateLimitedCreation {
+  readonly calls: Estimate<Value>;
+  readonly limits: readonly [atDefault: CreationAtQpsLimit, atTuned: CreationAtQpsLimit];
+}
+
+/**
+ * Estimates the creation time at the slowest client's QPS limit, both by default and as tuned in Metal3's benchmark.
+ */
+export function creationOf(fleetShare: FleetShare, context: SizingContext): RateLimitedCreation {
   const {scenario, catalog} = context;
   const constant = (id: string) => rolloutConstant(id, catalog);
-  const deployments = deploymentsOf(groupsOf(part, context));
-  // what the busiest client asks of the API server; the first machine is counted with its cluster
+  const deployments = deploymentsOf(groupsOf(fleetShare, context));
+  // The calls per cluster include the cluster's first machine.
   const calls = figure("API calls by the busiest controller", "calls")`
-    {clusters}${part.clusters} × {calls per cluster}${constant("calls-per-cluster")}
-    + ({machines}${part.machines} − {clusters}) × {calls per additional machine}${constant("calls-per-machine")}
+    {clusters}${fleetShare.clusters} × {calls per cluster}${constant("calls-per-cluster")}
+    + ({machines}${fleetShare.machines} − {clusters}) × {calls per additional machine}${constant("calls-per-machine")}
     + {MachineDeployments}${deployments} × {calls per MachineDeployment}${constant("calls-per-machine-deployment")}`;
-  const rows = ratesOf(scenario, catalog);
+
+  const rows = listDefaultQpsRows(scenario, catalog);
   const fixed = rows.filter((row) => !row.flag && row.value !== null);
   const limit = (id: "default" | "tuned", rates: readonly Value[]) => {
     const [only] = rates;
     const slowest = () => figure(`Lowest client QPS limit (${id})`, "calls/s", smallest, ...rates);
     const qps = rates.length === 1 && only !== undefined ? only : slowest();
     const minutes = figure(`Creation time at the ${id} QPS limit`, "min", minutesAtRate, calls, qps);
-    const components = fixed.map(({component}) => component); // no flag sets their rate at this version
+    const components = fixed.map(({component}) => component);
     return {id, qps, minutes, fixed: components};
   };
+
   const rate = (row: CapiDefault) => fromTable("capi/flag-defaults.csv", row, "value");
   return {
     calls,
@@ -48,7 +70,7 @@ export function creationOf(part: FleetShare, context: SizingContext) {
   };
 }
 
-function ratesOf(scenario: Scenario, catalog: Catalog): CapiDefault[] {
+function listDefaultQpsRows(scenario: Scenario, catalog: Catalog): CapiDefault[] {
   const manager = componentOf("infrastructure", scenario);
   const row = (component: CapiComponent) => defaultRow(catalog, component, "qps", versionOf(component, scenario));
   return [row("core"), manager ? row(manager) : undefined].filter((found) => found !== undefined);
@@ -56,114 +78,175 @@ function ratesOf(scenario: Scenario, catalog: Catalog): CapiDefault[] {
 
 const programs = Object.entries({api: "API server", etcd: "etcd", ...managerNames});
 
-/** Many workers that one MachineDeployment creates at once cost more than in proportion. */
+/** Counts the workers above the size at which a MachineDeployment's creation cost grows faster than linearly. */
 export const crowdedWorkers = formula(
   "{clusters} × max(0, {workers} − {contention threshold} × max(1, {MachineDeployments}))"
 );
 
-/** Most machines wait for the first one of their control plane. */
+/** Computes the CPU-bound creation time in minutes, including the wait for the first control plane machine. */
 export const timeByCpu = formula(
   "min(1, {control plane machines}) × {minutes per machine} + {CPU seconds} / ({vCPU} × 60)"
 );
 
+/** The control plane CPU time needed to create all clusters, and the resulting minimum duration. */
+export interface CpuBoundCreation {
+  readonly seconds: Estimate<Value>;
+  /** The vCPU of one control plane node. */
+  readonly vcpu: Value;
+  readonly minutes: Estimate<Value>;
+}
+
 /**
- * CPU seconds for each cluster and machine created, on one control-plane node: there it was measured, and a manager keeps one
- * connection, so that one API server answers all of its calls.
+ * Estimates the creation time if one control plane node does all the work. The benchmark used one node, and each
+ * manager keeps a single connection, so one API server handles all of its calls.
  */
-export function creationCpuOf(part: FleetShare, bill: readonly BillLineValues[], context: SizingContext) {
-  const taken = programs.map(([id, name]) =>
-    creationLoad({label: `${name} CPU time to create all machines`, unit: "s"}, `${id}-seconds`, part, context)
+export function creationCpuOf(
+  fleetShare: FleetShare,
+  bill: readonly BillLineValues[],
+  context: SizingContext
+): CpuBoundCreation {
+  const cpuSeconds = programs.map(([id, name]) =>
+    creationLoad({label: `${name} CPU time to create all machines`, unit: "s"}, `${id}-seconds`, fleetShare, context)
   );
+
   const {constant} = context;
   const label = "Workers above the MachineDeployment contention threshold";
-  const crowded = sumOver(label, "machines", groupsOf(part, context), ({clusters, workers, machineDeployments}) =>
-    figure(label, "machines", crowdedWorkers, clusters, workers, constant("uncrowded").likely, machineDeployments)
+  const contendedWorkers = sumOver(
+    label,
+    "machines",
+    groupsOf(fleetShare, context),
+    ({clusters, workers, machineDeployments}) =>
+      figure(label, "machines", crowdedWorkers, clusters, workers, constant("uncrowded").likely, machineDeployments)
   );
-  const more = figure("Extra CPU time due to contention", "s")`
-    (${constant("api-seconds-per-crowded")} + ${constant("core-seconds-per-crowded")}) × ${crowded}`;
-  const seconds = figure("CPU time to create all machines", "s", sum, ...taken, more);
-  const node = bill.find(({managementCluster, role}) => managementCluster === part.id && role === "control-plane");
-  if (!node) throw new Error(`${part.id} has no control plane`);
-  const vcpu = node.vcpu.plan; // of one control-plane node
-  const first = [computeClusterLoad(part, context).controlPlaneMachines, nodeMinutes(context)];
-  const minutes = figure("CPU-bound creation time", "min", timeByCpu, ...first, seconds, vcpu);
+  const contentionSeconds = figure("Extra CPU time due to contention", "s")`
+    (${constant("api-seconds-per-crowded")} + ${constant("core-seconds-per-crowded")}) × ${contendedWorkers}`;
+  const seconds = figure("CPU time to create all machines", "s", sum, ...cpuSeconds, contentionSeconds);
+
+  const node = bill.find(
+    ({managementCluster, role}) => managementCluster === fleetShare.id && role === "control-plane"
+  );
+  if (!node) throw new Error(`${fleetShare.id} has no control plane`);
+  const vcpu = node.vcpu.plan;
+  const startupOperands = [
+    computeClusterLoad(fleetShare, context).controlPlaneMachines,
+    estimateNodeJoinMinutes(context)
+  ];
+  const minutes = figure("CPU-bound creation time", "min", timeByCpu, ...startupOperands, seconds, vcpu);
   return {seconds, vcpu, minutes};
 }
 
-interface Wait {
+interface CreationBottleneck {
   readonly id: WaitId;
   readonly minutes: Value;
 }
 
-/** `clients` are their rate limits, `controllers` what Metal3 measured, `cluster` the machines of a single one. */
+/**
+ * A possible bottleneck of cluster creation. "clients" means client rate limits, "controllers" the throughput in
+ * Metal3's benchmark, and "cluster" the machines of one cluster that must be created in sequence.
+ */
 export type WaitId = "clients" | "cpu" | "controllers" | "provider" | "cluster" | "control-planes";
 
-/** All of it goes on side by side, so that the slowest decides; the first of several that are equal. */
-export function creationTimeOf(waits: readonly Wait[]) {
+/** The time to create all clusters, and the bottleneck that determines it. */
+export interface CreationTime {
+  /** The time under each possible bottleneck. */
+  readonly waits: readonly CreationBottleneck[];
+  readonly minutes: Value;
+  readonly slowest: WaitId;
+}
+
+/** Returns the slowest bottleneck, which sets the creation time because all run in parallel. The first wins a tie. */
+export function creationTimeOf(waits: readonly CreationBottleneck[]): CreationTime {
   const minutes = waits.map((wait) => wait.minutes);
-  const slowest = branchOn((...all) => waits[all.indexOf(Math.max(...all))]?.id, ...minutes);
+  const slowest = branchOn((...durations) => waits[durations.indexOf(Math.max(...durations))]?.id, ...minutes);
   if (!slowest) throw new Error("nothing to wait for");
   return {waits, minutes: figure("Time to create all clusters", "min", largest, ...minutes), slowest};
 }
 
-function nodeMinutes(context: SizingContext): Estimate<Value> {
+function estimateNodeJoinMinutes(context: SizingContext): Estimate<Value> {
   return figure("Time for a machine to join as a node", "min")`
     max({minutes to join}${rolloutConstant("node-add", context.catalog)},
     {seconds to provision}${paceOf(context).seconds} / 60)`;
 }
 
 /**
- * Minutes until a new cluster is there though nothing else goes on: however few are created, its machines wait for each
- * other. Of several classes the slowest counts.
+ * Estimates the minutes to create one cluster when nothing else is in progress, given that some of its machines must
+ * wait for others. With several cluster profiles, the slowest one counts.
  */
-export function newClusterMinutes(part: FleetShare, context: SizingContext): Estimate<Value> {
-  const each = nodeMinutes(context);
-  const clusters = groupsOf(part, context).map(({id, controlPlaneMachines, workers}) => {
-    // those of the control plane come one by one, and workers beside them as soon as the first one is there
-    const inTurn = figure("Machines created sequentially", "machines")`
+export function newClusterMinutes(fleetShare: FleetShare, context: SizingContext): Estimate<Value> {
+  const minutesPerMachine = estimateNodeJoinMinutes(context);
+  const clusters = groupsOf(fleetShare, context).map(({id, controlPlaneMachines, workers}) => {
+    // Control plane machines are created one at a time. Workers start as soon as the first one is ready.
+    const sequentialMachines = figure("Machines created sequentially", "machines")`
       max(ceil({control plane machines}${controlPlaneMachines}),
       min(1, ceil({control plane machines})) + min(1, ceil({workers}${workers})))`;
-    return {id, minutes: figure("Creation time per cluster", "min", product, inTurn, each)};
+    return {id, minutes: figure("Creation time per cluster", "min", product, sequentialMachines, minutesPerMachine)};
   });
-  const minutes = clusters.map((one) => withLocation(one.id, one.minutes));
+  const minutes = clusters.map((cluster) => withLocation(cluster.id, cluster.minutes));
   return figure("Creation time for the slowest cluster", "min", largest, ...minutes);
 }
 
-/** Minutes until their operator has made all hosted control planes; undefined where it makes all side by side. */
-export function controlPlaneMinutes(part: FleetShare, context: SizingContext): Value | undefined {
+/**
+ * Estimates the minutes to create all hosted control planes. Returns `undefined` if there are none or they are
+ * parallel.
+ */
+export function controlPlaneMinutes(fleetShare: FleetShare, context: SizingContext): Value | undefined {
   const {scenario, catalog} = context;
-  const [id, clusters] = [`${scenario.hostedControlPlanes}-seconds-per-cluster`, hostedClusters(part, context)];
+  const id = `${scenario.hostedControlPlanes}-seconds-per-cluster`;
+  const clusters = hostedClusters(fleetShare, context);
   if (clusters === null || !catalog.rolloutConstants.some((row) => row.id === id)) return undefined;
-  const each = rolloutConstant(id, catalog).likely;
+
+  const secondsPerControlPlane = rolloutConstant(id, catalog).likely;
   return figure(
     "Time to create all hosted control planes",
     "min"
-  )`{control planes}${clusters} × {seconds per control plane}${each} / 60`;
+  )`{control planes}${clusters} × {seconds per control plane}${secondsPerControlPlane} / 60`;
 }
 
-/** Time to create every machine of a management cluster. Source: S001, IP pools of the checklist. */
-export function provisioningOf({machines}: FleetShare, context: SizingContext) {
+/** The provider's speed, and the time and IP addresses needed to create all machines of a management cluster. */
+export interface ProvisioningEstimate extends CreationPace {
+  /** The number of machines created per minute. */
+  readonly perMinute: Value;
+  readonly hours: Value;
+  readonly addresses: Value;
+}
+
+/**
+ * Estimates the time and IP addresses to provision a management cluster's machines. Source: S001, checklist (IP pools).
+ */
+export function provisioningOf({machines}: FleetShare, context: SizingContext): ProvisioningEstimate {
   const {constant} = context;
   const {seconds, atOnce} = paceOf(context);
   const {perMinute, hours} = rateOf(machines, seconds.likely, atOnce);
-  const each = constant("addresses-per-machine").likely;
-  const addresses = figure("IP addresses", "addresses", product, machines, each);
+  const addressesPerMachine = constant("addresses-per-machine").likely;
+  const addresses = figure("IP addresses", "addresses", product, machines, addressesPerMachine);
   return {seconds, atOnce, perMinute, hours, addresses};
 }
 
-/** Several management clusters create machines side by side: each has an infrastructure manager of its own. */
-export function paceOfAll(scenario: Scenario, makers: number, catalog: Catalog): CreationPace {
+/**
+ * Returns the combined provisioning pace of several management clusters, each of which runs its own provider manager.
+ */
+export function paceOfAll(scenario: Scenario, managementClusters: number, catalog: Catalog): CreationPace {
   const {seconds, atOnce} = paceOf({scenario, catalog});
-  if (makers === 1) return {seconds, atOnce};
-  const count = fromScenario("layout", "Management clusters provisioning in parallel", "clusters", makers);
-  const together = `Provisioning concurrency across ${makers} management clusters`;
-  return {seconds, atOnce: figure(together, "machines", product, count, atOnce)};
+  if (managementClusters === 1) return {seconds, atOnce};
+  const count = fromScenario("layout", "Management clusters provisioning in parallel", "clusters", managementClusters);
+  const label = `Provisioning concurrency across ${managementClusters} management clusters`;
+  return {seconds, atOnce: figure(label, "machines", product, count, atOnce)};
 }
 
-/** Machines each take their time, some of them at once. Source: facts of S001's Prism Central table. */
+/** Computes the hours to provision machines at a given concurrency. Source: S001, Prism Central table. */
 export const hoursToCreate = formula("{machines} × {seconds per machine} / ({concurrency} × 3,600)");
 
-export function rateOf(machines: Value, seconds: Value, atOnce: Value) {
+/** The machines per minute and total hours that result from a provisioning time and concurrency. */
+export interface ProvisioningRate {
+  /** The provisioning time of one machine. */
+  readonly seconds: Value;
+  /** The number of machines that are created concurrently. */
+  readonly atOnce: Value;
+  readonly perMinute: Value;
+  readonly hours: Value;
+}
+
+export function rateOf(machines: Value, seconds: Value, atOnce: Value): ProvisioningRate {
   return {
     seconds,
     atOnce,

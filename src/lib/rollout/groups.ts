@@ -1,3 +1,5 @@
+// Divides a management cluster's workload clusters into groups of equal size for creation and upgrade estimates.
+
 import type {Catalog} from "../catalog/tables.js";
 import {difference, product, sumOver} from "../engine/common-formulas.js";
 import type {Estimate} from "../engine/estimates.js";
@@ -7,57 +9,64 @@ import {estimateIn} from "../model/catalog-lookup.js";
 import type {ClusterClass} from "../scenario/field-kinds.js";
 import type {ClusterLoad, FleetShare, SizingContext} from "../sizing/base/context.js";
 
+/** Computes how many of a management cluster's workload clusters belong to one cluster profile. */
 export const proportion = formula("{clusters} × {profile clusters} / {fleet clusters}");
 
+/** A group of identical workload clusters. The machine and MachineDeployment counts are per cluster. */
 export type UpgradeGroup = Omit<ClusterLoad, "region" | "machines" | "pools">;
 
-export function groupsOf(part: FleetShare, context: SizingContext): UpgradeGroup[] {
+/** Returns one group per cluster profile, or a single group of average clusters if the fleet has no profiles. */
+export function groupsOf(fleetShare: FleetShare, context: SizingContext): UpgradeGroup[] {
   const {classes} = context.scenario;
-  return classes.length ? classes.map((each) => groupOfClass(each, part, context)) : [wholeGroup(part, context)];
+  return classes.length
+    ? classes.map((profile) => buildProfileGroup(profile, fleetShare, context))
+    : [buildAverageGroup(fleetShare, context)];
 }
 
-/** Control-plane machines come first where there are too few machines for all. */
-function wholeGroup(part: FleetShare, {scenario}: SizingContext): UpgradeGroup {
+/** Returns one group of average clusters. If machines are too few, the control plane gets them before the workers. */
+function buildAverageGroup(fleetShare: FleetShare, {scenario}: SizingContext): UpgradeGroup {
   const input = (key: "controlPlaneMachines" | "machineDeployments", label: string, unit: string) =>
     fromScenario(key, label, unit, scenario[key]);
   const machines = figure("Average machines per cluster", "machines")`
-    {machines}${part.machines} / {clusters}${part.clusters}`;
-  const wanted = input("controlPlaneMachines", "Control plane machines per cluster", "machines");
+    {machines}${fleetShare.machines} / {clusters}${fleetShare.clusters}`;
+  const configured = input("controlPlaneMachines", "Control plane machines per cluster", "machines");
   const controlPlaneMachines = figure(
     "Control plane machines per cluster, capped at cluster size",
     "machines"
-  )`min(${wanted}, ${machines})`;
+  )`min(${configured}, ${machines})`;
+
   return {
     id: "all",
-    clusters: part.clusters,
+    clusters: fleetShare.clusters,
     controlPlaneMachines,
     workers: figure("Average workers per cluster", "machines", difference, machines, controlPlaneMachines),
     machineDeployments: input("machineDeployments", "MachineDeployments per cluster", "MachineDeployments")
   };
 }
 
-/** Classes are spread over management clusters as the clusters are. */
-function groupOfClass(each: ClusterClass, part: FleetShare, {scenario}: SizingContext): UpgradeGroup {
+/** Returns a profile's group, assuming that every management cluster has the fleet's mix of profiles. */
+function buildProfileGroup(profile: ClusterClass, fleetShare: FleetShare, {scenario}: SizingContext): UpgradeGroup {
   const input = (label: string, unit: string, number: number) =>
-    fromScenario("classes", `${label} in profile ${each.name}`, unit, number);
-  const clusters = input("Clusters", "clusters", each.clusters);
-  const all = fromScenario("clusters", "Workload clusters", "clusters", scenario.clusters);
-  const isWhole = numberOf(part.clusters) === scenario.clusters;
+    fromScenario("classes", `${label} in profile ${profile.name}`, unit, number);
+  const clusters = input("Clusters", "clusters", profile.clusters);
+  const fleetClusters = fromScenario("clusters", "Workload clusters", "clusters", scenario.clusters);
+  const managesWholeFleet = numberOf(fleetShare.clusters) === scenario.clusters;
+
   return {
-    id: each.name,
-    clusters: isWhole
+    id: profile.name,
+    clusters: managesWholeFleet
       ? clusters
       : figure(
-          `Clusters in profile ${each.name} on this management cluster`,
+          `Clusters in profile ${profile.name} on this management cluster`,
           "clusters",
           proportion,
-          part.clusters,
+          fleetShare.clusters,
           clusters,
-          all
+          fleetClusters
         ),
-    controlPlaneMachines: input("Control plane machines", "machines", each.controlPlaneMachines),
-    workers: input("Workers", "machines", each.workers),
-    machineDeployments: input("MachineDeployments", "MachineDeployments", each.machineDeployments)
+    controlPlaneMachines: input("Control plane machines", "machines", profile.controlPlaneMachines),
+    workers: input("Workers", "machines", profile.workers),
+    machineDeployments: input("MachineDeployments", "MachineDeployments", profile.machineDeployments)
   };
 }
 

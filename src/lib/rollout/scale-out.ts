@@ -1,3 +1,5 @@
+// Fits a curve to Metal3's scale-out benchmark, and uses it to plan the creation of clusters in batches.
+
 import type {ScaleOutRow} from "../catalog/reference-schemas.js";
 import type {BatchRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
@@ -7,47 +9,81 @@ import {figure, fromScenario, fromTable, numberOf, type Value} from "../engine/v
 import type {FleetShare, SizingContext} from "../sizing/base/context.js";
 import {paceOf} from "../sizing/demand/controllers.js";
 
-export type BatchPhase = ReturnType<typeof phaseFrom>;
+/** A phase of cluster creation in which all batches have the same size. */
+export interface BatchPhase {
+  readonly id: string;
+  /** The number of clusters per batch. */
+  readonly size: Value;
+  readonly pauseSeconds: Value;
+  /** The number of clusters that exist at the end of the phase. */
+  readonly clusters: Value;
+  readonly batches: Value;
+  readonly controllerMinutes: Value;
+  readonly providerMinutes: Value;
+  /** The duration of the phase, including pauses. */
+  readonly hours: Value;
+}
 
-const FILE = "rollout/batches.csv";
+/** A schedule for creating a management cluster's workload clusters in batches, with its total batches and hours. */
+export interface CreationBatchPlan {
+  readonly phases: readonly BatchPhase[];
+  readonly batches: Value;
+  readonly hours: Value;
+  /** Whether the schedule goes beyond the cluster count that Metal3 measured. */
+  readonly extrapolated: boolean;
+}
 
-/** With a pause after each batch for the checks. Source: S001's scale tests; Metal3's times with raised limits. */
-export function batchPlanOf(part: FleetShare, curve: ScaleOut, context: SizingContext) {
+const BATCHES_FILE = "rollout/batches.csv";
+
+/**
+ * Plans the creation of clusters in batches, with a pause for health checks after each batch.
+ * Source: S001's scale tests, and Metal3's times with raised rate limits.
+ */
+export function batchPlanOf(fleetShare: FleetShare, curve: ScaleOutCurve, context: SizingContext): CreationBatchPlan {
   const {catalog} = context;
   const phases: BatchPhase[] = [];
   let start = fromScenario("clusters", "Initial clusters", "clusters", 0);
   for (const row of catalog.rolloutBatches) {
-    const phase = phaseFrom(row, start, part, curve, context);
+    const phase = planPhase(row, start, fleetShare, curve, context);
     phases.push(phase);
     start = phase.clusters;
   }
+
   return {
     phases,
     batches: sumOver("Batches", "batches", phases, ({batches}) => batches),
     hours: sumOver("Total time for all batches", "h", phases, ({hours}) => hours),
-    /** Whether a part of it lies beyond what Metal3 measured. */
     extrapolated: curve.extrapolated
   };
 }
 
 /**
- * The batches of a size, of which the last may be smaller; none where the fleet does not reach it. Controllers, by what
- * Metal3 measured for clusters of one machine, and provider work side by side; after each batch comes a pause.
+ * Plans the phase for one batch size. The last batch may be smaller, and a phase that the fleet does not reach has no
+ * batches. The controllers and the provider work in parallel. Controller time comes from Metal3's benchmark of
+ * single-machine clusters.
  */
-function phaseFrom(row: BatchRow, from: Value, part: FleetShare, {a, b}: ScaleOut, context: SizingContext) {
+function planPhase(
+  row: BatchRow,
+  from: Value,
+  fleetShare: FleetShare,
+  {a, b}: ScaleOutCurve,
+  context: SizingContext
+): BatchPhase {
   const {seconds, atOnce} = paceOf(context);
-  const cell = (column: "clustersTo" | "size" | "pauseSeconds") => fromTable(FILE, row, column);
+  const cell = (column: "clustersTo" | "size" | "pauseSeconds") => fromTable(BATCHES_FILE, row, column);
   const reached = figure(`Clusters at the end of the phase (batches of ${row.size})`, "clusters");
   const clusters =
     row.clustersTo === null
-      ? part.clusters
-      : reached`min({clusters}${part.clusters}, {phase limit}${cell("clustersTo")})`;
-  const [size, pauseSeconds] = [cell("size"), cell("pauseSeconds")];
+      ? fleetShare.clusters
+      : reached`min({clusters}${fleetShare.clusters}, {phase limit}${cell("clustersTo")})`;
+  const size = cell("size");
+  const pauseSeconds = cell("pauseSeconds");
   const batches = figure("Batches", "batches")`
     ceil(({final clusters}${clusters} − {initial clusters}${from}) / {batch size}${size})`;
+
   const controllerMinutes = figure("Controller time", "min", curveBetween, a, b, clusters, from);
   const providerMinutes = figure("Provisioning time", "min")`
-    ({final clusters}${clusters} − {initial clusters}${from}) × {machines}${part.machines} / {clusters}${part.clusters}
+    ({final clusters}${clusters} − {initial clusters}${from}) × {machines}${fleetShare.machines} / {clusters}${fleetShare.clusters}
     × {seconds per machine}${seconds.likely} / ({concurrency}${atOnce} × 60)`;
   const hours = figure("Phase duration, including pauses", "h")`
     (max({controller minutes}${controllerMinutes}, {provisioning minutes}${providerMinutes})
@@ -55,7 +91,7 @@ function phaseFrom(row: BatchRow, from: Value, part: FleetShare, {a, b}: ScaleOu
   return {id: row.id, size, pauseSeconds, clusters, batches, controllerMinutes, providerMinutes, hours};
 }
 
-/** Minutes of the curve a n + b n² between two numbers of clusters. */
+/** Computes the minutes to grow from one cluster count to another along the curve a × n + b × n². */
 const curveBetween = formula(
   "{a} × ({final clusters} − {initial clusters}) + {b} × ({final clusters}² − {initial clusters}²)",
   "a",
@@ -66,23 +102,35 @@ const curveBetween = formula(
 
 export const SCALE_OUT = "measurements/metal3-scale-out.csv";
 
-/** The steps, each from the end of the one before, in which Metal3 reached 1,000 clusters with raised limits. Source: S003. */
+/** Returns the consecutive steps in which Metal3 reached 1,000 clusters with raised rate limits. Source: S003. */
 export function tunedSteps({metal3ScaleOut}: Catalog): [ScaleOutRow, ...ScaleOutRow[]] {
   const [first, ...others] = metal3ScaleOut.filter(({setup}) => setup === "v3-tuned");
   if (!first) throw new Error(`${SCALE_OUT}: v3-tuned is missing`);
   return [first, ...others];
 }
 
-type ScaleOut = ReturnType<typeof scaleOut>;
+/** The controllers' time to create n clusters, modeled as a × n + b × n² and fitted to Metal3's benchmark. */
+export interface ScaleOutCurve {
+  /** The linear coefficient, in minutes per cluster. */
+  readonly a: Value;
+  /** The quadratic coefficient, in minutes per cluster squared. */
+  readonly b: Value;
+  /** The time to create the requested number of clusters. */
+  readonly minutes: Value;
+  /** The largest cluster count in the benchmark. */
+  readonly measuredTo: number;
+  readonly extrapolated: boolean;
+}
 
-/** The minutes that the managers take for a number of clusters, by the curve through the measured steps. */
-export function scaleOut(clusters: Value, catalog: Catalog) {
+/** Estimates the minutes that the controllers need to create a number of clusters, from Metal3's benchmark. */
+export function scaleOut(clusters: Value, catalog: Catalog): ScaleOutCurve {
   const steps = tunedSteps(catalog);
-  const each = steps.map((row) => fromTable(SCALE_OUT, row, "minutes"));
+  const stepMinutes = steps.map((row) => fromTable(SCALE_OUT, row, "minutes"));
   const points = steps.flatMap((row, index) => [
     fromTable(SCALE_OUT, row, "to"),
-    sumValues(`Time to reach ${row.to} clusters`, "min", each.slice(0, index + 1))
+    sumValues(`Time to reach ${row.to} clusters`, "min", stepMinutes.slice(0, index + 1))
   ]);
+
   const a = figure("Linear coefficient a (minutes per cluster)", "min", linearPart, ...points);
   const b = figure("Quadratic coefficient b (minutes per cluster²)", "min", quadraticPart, ...points);
   const minutes = figure("Creation time fitted to Metal3's benchmark with raised rate limits", "min")`
@@ -94,13 +142,17 @@ export function scaleOut(clusters: Value, catalog: Catalog) {
 type Point = readonly [clusters: number, minutes: number];
 
 /**
- * The curve a n + b n² through the origin that lies closest to the points: a minutes for each cluster, and b for each
- * pair, since the managers look after those that exist. Neither is below 0.
+ * Fits a × n + b × n² to the points by least squares, keeping both coefficients at or above 0. The quadratic term
+ * models the controllers' ongoing work on the clusters that already exist.
  */
-export function closestCurve(points: readonly Point[]) {
-  const total = (of: (n: number, t: number) => number) => points.reduce((sum, [n, t]) => sum + of(n, t), 0);
-  const [n2, n3, n4] = [total((n) => n ** 2), total((n) => n ** 3), total((n) => n ** 4)];
-  const [nt, n2t] = [total((n, t) => n * t), total((n, t) => n ** 2 * t)];
+export function closestCurve(points: readonly Point[]): {a: number; b: number} {
+  const total = (term: (n: number, t: number) => number) => points.reduce((sum, [n, t]) => sum + term(n, t), 0);
+  const n2 = total((n) => n ** 2);
+  const n3 = total((n) => n ** 3);
+  const n4 = total((n) => n ** 4);
+  const nt = total((n, t) => n * t);
+  const n2t = total((n, t) => n ** 2 * t);
+
   const determinant = n2 * n4 - n3 ** 2;
   const a = (nt * n4 - n2t * n3) / determinant;
   const b = (n2t * n2 - nt * n3) / determinant;
@@ -108,16 +160,16 @@ export function closestCurve(points: readonly Point[]) {
   return b < 0 ? {a: nt / n2, b: 0} : {a, b};
 }
 
-const partOfCurve = (part: "a" | "b"): Formula => ({
+const createCoefficientFormula = (coefficient: "a" | "b"): Formula => ({
   prose: "fitted",
   names: [],
   write: (...terms) => {
     const points = inGroups(2, terms, (clusters, minutes) => `(${clusters}, ${minutes})`);
-    return `coefficient ${part} of the least-squares fit of a × n + b × n² to ${points.length} points (clusters, minutes): ${points.join(" ")}`;
+    return `coefficient ${coefficient} of the least-squares fit of a × n + b × n² to ${points.length} points (clusters, minutes): ${points.join(" ")}`;
   },
   apply: (...terms) =>
-    closestCurve(terms.flatMap((n, index): Point[] => (index % 2 ? [] : [[n, terms[index + 1] ?? 0]])))[part]
+    closestCurve(terms.flatMap((n, index): Point[] => (index % 2 ? [] : [[n, terms[index + 1] ?? 0]])))[coefficient]
 });
 
-export const linearPart: Formula = partOfCurve("a");
-export const quadraticPart: Formula = partOfCurve("b");
+export const linearPart: Formula = createCoefficientFormula("a");
+export const quadraticPart: Formula = createCoefficientFormula("b");

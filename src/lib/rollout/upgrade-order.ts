@@ -1,3 +1,5 @@
+// Schedules the stages in which management clusters receive a new version of Cluster API.
+
 import {least} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {evaluateAsNumbers} from "../engine/value.js";
@@ -5,48 +7,66 @@ import {layoutConstant} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import type {Figures} from "../sizing/fleet/size-fleet.js";
 
-type Planned = Pick<Figures, "management" | "demand">;
+type UpgradeOrderInput = Pick<Figures, "management" | "demand">;
+
+/** One stage of a Cluster API upgrade, in which a group of management clusters is upgraded. */
+export interface ManagementUpgradeStage {
+  /** The description of the group, such as "the canary". */
+  readonly who: string;
+  readonly managementClusters: readonly string[];
+  readonly days: number;
+  /** The first day of the stage, counted from 1. */
+  readonly from: number;
+  /** The last day of the stage. */
+  readonly to: number;
+}
 
 /**
- * The order in which management clusters get a new version of the managers: the canary, the environments from the last to the
- * second, then of production the smallest region or management cluster, and the rest. Days count from 1.
+ * Returns the stages of a Cluster API upgrade in order: the canary, the non-production environments in reverse order,
+ * the smallest production region or management cluster, and then the rest of production.
  */
-export function upgradeOrder({management, demand}: Planned, catalog: Catalog) {
-  const all = demand.managementClusters;
-  const [production = {name: "", ids: all.map(({id}) => id)}, ...others] = management.environments ?? [];
-  const own = all.filter(({id}) => production.ids.includes(id));
-  const regions = [...new Set(own.map(({region}) => region))];
-  const inRegion = (name?: string) => own.filter(({region}) => region === name);
+export function upgradeOrder({management, demand}: UpgradeOrderInput, catalog: Catalog): ManagementUpgradeStage[] {
+  const clusters = demand.managementClusters;
+  const [production = {name: "", ids: clusters.map(({id}) => id)}, ...others] = management.environments ?? [];
+  const productionClusters = clusters.filter(({id}) => production.ids.includes(id));
+  const regions = [...new Set(productionClusters.map(({region}) => region))];
+  const inRegion = (name?: string) => productionClusters.filter(({region}) => region === name);
   const region =
     regions.length > 1
-      ? least(regions.toReversed(), (name) => inRegion(name).reduce((n, one) => n + one.clusters, 0))
+      ? least(regions.toReversed(), (name) => inRegion(name).reduce((total, cluster) => total + cluster.clusters, 0))
       : undefined;
-  const first = (region ? inRegion(region) : own.slice(1).slice(-1)).map(({id}) => id);
+  const first = (region ? inRegion(region) : productionClusters.slice(1).slice(-1)).map(({id}) => id);
+
   const stages = [
     {kind: "canary", name: "", ids: management.canary === undefined ? [] : ["canary"]},
     ...others.toReversed().map(({name, ids}) => ({kind: "environment", name, ids})),
     {kind: "first", name: production.name, ids: first},
     {kind: "rest", name: production.name, ids: production.ids.filter((id) => !first.includes(id))}
   ];
-  let to = 0;
+
+  let lastDay = 0;
   return stages
     .filter(({ids}) => ids.length)
     .map(({kind, name, ids}) => {
       const days = evaluateAsNumbers(() => layoutConstant(`upgrade-days-${kind}`, catalog)).likely;
-      const who = formatMessage(catalog, `upgrade-stage/${kind}${kind === "rest" && !first.length ? "/all" : ""}`, {
-        name,
-        region
-      });
-      to += days;
-      return {who, managementClusters: ids, days, from: to - days + 1, to};
+      const description = formatMessage(
+        catalog,
+        `upgrade-stage/${kind}${kind === "rest" && !first.length ? "/all" : ""}`,
+        {
+          name,
+          region
+        }
+      );
+      lastDay += days;
+      return {who: description, managementClusters: ids, days, from: lastDay - days + 1, to: lastDay};
     });
 }
 
-/** "the canary, days 1 to 7", one for each stage; none where all are upgraded at once. */
-export function upgradeSteps(plan: Planned, catalog: Catalog): string[] {
+/** Describes each upgrade stage, such as "the canary, days 1 to 7". The list is empty if there is only one stage. */
+export function upgradeSteps(plan: UpgradeOrderInput, catalog: Catalog): string[] {
   const stages = upgradeOrder(plan, catalog);
-  const said = stages.map(({managementClusters: ids, ...stage}) =>
+  const descriptions = stages.map(({managementClusters: ids, ...stage}) =>
     formatMessage(catalog, "upgrade-step", {...stage, ids: ids[0] !== "canary" && ids})
   );
-  return stages.length > 1 ? said : [];
+  return stages.length > 1 ? descriptions : [];
 }

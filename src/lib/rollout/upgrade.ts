@@ -1,3 +1,5 @@
+// Estimates the duration, concurrency and surge machines of a rolling upgrade of all workload clusters.
+
 import type {Catalog} from "../catalog/tables.js";
 import {ceilingOfRatio, largest, product, sum, sumOver} from "../engine/common-formulas.js";
 import {type Estimate, eachLevel, levels} from "../engine/estimates.js";
@@ -10,107 +12,142 @@ import {formatDuration} from "../text/format.js";
 import {hoursToCreate} from "./creation.js";
 import {groupsOf, rolloutConstant, type UpgradeGroup} from "./groups.js";
 
-export type Upgrade = ReturnType<typeof upgradeOf>;
+/** The duration and concurrency of replacing every machine that one management cluster manages. */
+export interface Upgrade {
+  readonly windowHours: Value;
+  readonly minutesPerMachine: Estimate<Value>;
+  /** The time to upgrade the slowest cluster. */
+  readonly clusterHours: Estimate<Value>;
+  /** The number of clusters that must upgrade concurrently to finish within the window. */
+  readonly clustersAtOnce: Estimate<Value>;
+  /** The number of extra machines that exist at the same time during the upgrade. */
+  readonly surgeMachines: Estimate<Value>;
+  /** The extra machines if all clusters roll out at once, which some Cluster API upgrades have triggered. */
+  readonly surgeOfAll: Estimate<Value>;
+  /** The time that the provider needs to create all machines, regardless of how many clusters upgrade at once. */
+  readonly providerHours: Value;
+  /** The number of machines that the provider must create concurrently to finish within the window. */
+  readonly providerAtOnce: Value;
+  /** The shortest possible upgrade window, set by the slowest cluster or by the provider. */
+  readonly shortestHours: Estimate<Value>;
+  /** Whether the upgrade fits in the window, at the low, likely and high estimates. */
+  readonly holds: Estimate<boolean>;
+}
 
-/** Replaces every machine. Source: S004, node scaling; Cluster API's rollout with one surge machine. */
-export function upgradeOf(part: FleetShare, context: SizingContext) {
+/** The concurrent cluster upgrades and surge machines, summed over all management clusters. */
+export type FleetUpgradeTotals = Pick<Upgrade, "clustersAtOnce" | "surgeMachines" | "surgeOfAll">;
+
+/**
+ * Estimates a rolling upgrade that replaces every machine in a management cluster's share of the fleet.
+ * Source: S004, node scaling; Cluster API's rollout with one surge machine.
+ */
+export function upgradeOf(fleetShare: FleetShare, context: SizingContext): Upgrade {
   const {scenario, catalog} = context;
   const {seconds, atOnce} = paceOf(context);
-  const {machines} = part;
+  const {machines} = fleetShare;
   const windowHours = fromScenario("upgradeWindowHours", "Upgrade window", "h", scenario.upgradeWindowHours);
   const constant = (id: string) => rolloutConstant(id, catalog);
   const minutesPerMachine = figure("Replacement time per machine", "min")`
     max({minutes to join}${constant("node-add")}, {seconds to provision}${seconds} / 60)
     + {minutes to drain}${constant("node-drain")}`;
-  const groups = groupsOf(part, context).map((group) =>
-    upgradeGroup(group, minutesPerMachine, windowHours, constant("surge").likely)
+  const groups = groupsOf(fleetShare, context).map((group) =>
+    estimateGroupUpgrade(group, minutesPerMachine, windowHours, constant("surge").likely)
   );
-  const over = (
+
+  const combineGroups = (
     label: string,
     unit: string,
     rule: Formula,
-    of: (group: (typeof groups)[number]) => Estimate<Value>
+    getValue: (group: (typeof groups)[number]) => Estimate<Value>
   ) => {
     const [only, ...others] = groups;
-    if (only && !others.length) return of(only);
-    return figure(label, unit, rule, ...groups.map((group) => withLocation(group.id, of(group))));
+    if (only && !others.length) return getValue(only);
+    return figure(label, unit, rule, ...groups.map((group) => withLocation(group.id, getValue(group))));
   };
-  const clusterHours = over("Upgrade time for the slowest cluster", "h", largest, ({hours}) => hours);
-  const surgeMachines = over("Surge machines", "machines", sum, ({surge}) => surge);
+  const clusterHours = combineGroups("Upgrade time for the slowest cluster", "h", largest, ({hours}) => hours);
+  const surgeMachines = combineGroups("Surge machines", "machines", sum, ({surge}) => surge);
   const providerHours = figure("Time to provision all machines", "h", hoursToCreate, machines, seconds, atOnce);
   const shortestHours = figure("Shortest possible upgrade window", "h")`max(${clusterHours}, ${providerHours})`;
+
   return {
     windowHours,
     minutesPerMachine,
     clusterHours,
-    clustersAtOnce: over("Concurrent cluster upgrades", "clusters", sum, (group) => group.atOnce),
+    clustersAtOnce: combineGroups("Concurrent cluster upgrades", "clusters", sum, (group) => group.atOnce),
     surgeMachines,
-    /** Where all clusters are upgraded at once, as new versions of the managers have had them do. */
-    surgeOfAll: over("Surge machines if all clusters upgrade at once", "machines", sum, ({surgeOfAll}) => surgeOfAll),
-    /** However many clusters run at once. */
+    surgeOfAll: combineGroups(
+      "Surge machines if all clusters upgrade at once",
+      "machines",
+      sum,
+      ({surgeOfAll}) => surgeOfAll
+    ),
     providerHours: providerHours.likely,
     providerAtOnce: figure("Provisioning concurrency required for the upgrade window", "machines")`
       ceil({machines}${machines} × {seconds per machine}${seconds.likely}
       / ({upgrade window in hours}${windowHours} × 3,600))`,
-    /** No cluster, and not the provider, takes longer. */
     shortestHours,
     holds: eachLevel((level) => numberOf(shortestHours[level]) <= scenario.upgradeWindowHours)
   };
 }
 
-export function upgradeOfFleet(upgrades: readonly (Upgrade & {readonly id: string})[]) {
-  const over = (key: "clustersAtOnce" | "surgeMachines" | "surgeOfAll", label: string, unit = "machines") =>
-    sumOver(label, unit, upgrades, (one) => one[key]);
+export function upgradeOfFleet(upgrades: readonly (Upgrade & {readonly id: string})[]): FleetUpgradeTotals {
+  const sumUpgrades = (key: "clustersAtOnce" | "surgeMachines" | "surgeOfAll", label: string, unit = "machines") =>
+    sumOver(label, unit, upgrades, (upgrade) => upgrade[key]);
   return {
-    clustersAtOnce: over("clustersAtOnce", "Concurrent cluster upgrades (fleet)", "clusters"),
-    surgeMachines: over("surgeMachines", "Surge machines (fleet)"),
-    surgeOfAll: over("surgeOfAll", "Surge machines if the whole fleet upgrades at once")
+    clustersAtOnce: sumUpgrades("clustersAtOnce", "Concurrent cluster upgrades (fleet)", "clusters"),
+    surgeMachines: sumUpgrades("surgeMachines", "Surge machines (fleet)"),
+    surgeOfAll: sumUpgrades("surgeOfAll", "Surge machines if the whole fleet upgrades at once")
   };
 }
 
+/** Returns whether an upgrade fits in its window at all, some or none of the low, likely and high estimates. */
 export function verdictOf({holds}: Pick<Evaluated<Upgrade>, "holds">): "holds" | "may hold" | "does not hold" {
   const count = levels.filter((level) => holds[level]).length;
   return count === levels.length ? "holds" : count ? "may hold" : "does not hold";
 }
 
-/** Clusters of a group run one after the other in as many lanes as end in the window. */
-function upgradeGroup(
+/** Estimates a group's upgrade, using the fewest concurrent cluster upgrades that still finish within the window. */
+function estimateGroupUpgrade(
   {id, clusters, controlPlaneMachines, workers, machineDeployments}: UpgradeGroup,
   minutesPerMachine: Estimate<Value>,
   windowHours: Value,
   surge: Value
 ) {
-  // its control plane, then its MachineDeployments side by side
-  const inTurn = figure("Machines replaced sequentially", "machines")`
+  // The control plane is replaced first, and then all MachineDeployments in parallel.
+  const sequentialMachines = figure("Machines replaced sequentially", "machines")`
     ceil({control plane machines}${controlPlaneMachines})
     + ceil({workers}${workers} / max(1, {MachineDeployments}${machineDeployments}))`;
-  const minutes = figure("Upgrade time per cluster", "min", product, inTurn, minutesPerMachine);
-  // once even where it does not fit
+  const minutes = figure("Upgrade time per cluster", "min", product, sequentialMachines, minutesPerMachine);
+
+  // There is always at least one round, even if a cluster does not fit in the window.
   const rounds = figure("Sequential cluster upgrades per window", "clusters")`
     max(1, floor({upgrade window in hours}${windowHours} × 60 / {minutes per cluster}${minutes}))`;
   const atOnce = figure("Concurrent cluster upgrades", "clusters", ceilingOfRatio, clusters, rounds);
-  // one for its control plane and one for each MachineDeployment, where it has any
-  const surgeEach = figure("Surge machines per cluster", "machines")`
+
+  // The control plane and each MachineDeployment surge separately, if they have machines.
+  const surgePerCluster = figure("Surge machines per cluster", "machines")`
     {max. surge}${surge} × (({control plane machines}${controlPlaneMachines} > 0)
     + ({workers}${workers} > 0) × max(1, {MachineDeployments}${machineDeployments}))`;
+
   return {
     id,
     hours: figure("Upgrade time per cluster", "h")`{minutes}${minutes} / 60`,
     atOnce,
-    surge: figure("Surge machines", "machines", product, atOnce, surgeEach),
+    surge: figure("Surge machines", "machines", product, atOnce, surgePerCluster),
     surgeOfAll: estimateOf(
-      figure("Surge machines if all clusters upgrade at once", "machines", product, clusters, surgeEach)
+      figure("Surge machines if all clusters upgrade at once", "machines", product, clusters, surgePerCluster)
     )
   };
 }
 
-/** That an upgrade likely or maybe takes longer than its window; undefined where it does not. */
-export function upgradeMisfit(upgrade: Misfit, catalog: Catalog): string | undefined {
+/** Describes by how much an upgrade may exceed its window. Returns `undefined` if it fits at every estimate. */
+export function upgradeMisfit(upgrade: UpgradeWindowFit, catalog: Catalog): string | undefined {
   const verdict = verdictOf(upgrade);
   if (verdict === "holds") return undefined;
+
   const [low, , high] = levels.map((level) => formatDuration(upgrade.shortestHours[level] * 60));
-  const fillings = {window: upgrade.windowHours, low, high: low === high ? undefined : high};
-  return formatMessage(catalog, `upgrade-misfit/${verdict}`, fillings);
+  const params = {window: upgrade.windowHours, low, high: low === high ? undefined : high};
+  return formatMessage(catalog, `upgrade-misfit/${verdict}`, params);
 }
 
-type Misfit = Pick<Evaluated<Upgrade>, "windowHours" | "shortestHours" | "holds">;
+type UpgradeWindowFit = Pick<Evaluated<Upgrade>, "windowHours" | "shortestHours" | "holds">;
