@@ -1,3 +1,5 @@
+// Builds the notices about demand: exceeded limits, extrapolation beyond benchmarks, and the model's assumptions.
+
 import {extent, greatest, groups, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {factsOf, limitSubjectName, type Role} from "../catalog/vocabulary.js";
@@ -26,217 +28,274 @@ import {platformNotices} from "./platform-notices.js";
 import type {PlanValues} from "./values.js";
 import {versionNotices} from "./version-notices.js";
 
-type Unnoticed = Omit<PlanValues, "notices">;
+type PlanWithoutNotices = Omit<PlanValues, "notices">;
 
-export function demandNotices(plan: Unnoticed, {sized, bills, context}: FleetSizing): Notice[] {
+export function demandNotices(plan: PlanWithoutNotices, {sized, bills, context}: FleetSizing): Notice[] {
   const {catalog} = context;
-  const found = [
+  const notices = [
     limitsOver(plan, catalog),
-    flagsNeeded(plan, catalog),
-    advicePassed(plan, catalog),
+    checkRequiredFlags(plan, catalog),
+    checkRecommendedObjectCount(plan, catalog),
     quotaNotice(plan, catalog),
-    quotaNotKnown(plan, catalog),
-    raised(plan, sized, catalog),
-    providerPerCluster(plan, catalog),
-    guideAboveDemand(plan, bills, catalog),
-    extrapolated(plan, sized, catalog),
+    checkQuotaNames(plan, catalog),
+    explainAddedClusters(plan, sized, catalog),
+    checkSharedProviderLimit(plan, catalog),
+    compareGuideWithDemand(plan, bills, catalog),
+    checkExtrapolation(plan, sized, catalog),
     plan.platform && platformNotices(sized, context),
-    slowSync(plan, catalog),
-    nodesTooSmall(plan, catalog),
-    fullQueue(plan, sized, catalog),
-    smallFleet(plan, catalog),
-    seriesNotMeasured(plan, catalog),
+    checkGitOpsSync(plan, catalog),
+    checkNodeMemory(plan, catalog),
+    checkCustomOperatorQueue(plan, sized, catalog),
+    checkSmallFleet(plan, catalog),
+    checkSeriesEstimate(plan, catalog),
     versionNotices(plan.scenario, catalog),
-    providerNotCounted(plan, catalog),
-    workersInPools(plan, catalog),
-    controlPlanesElsewhere(plan, catalog),
-    hostedNotices(plan, sized, catalog),
-    betweenSizes(plan, catalog),
-    shardsNotUsed(plan, catalog)
+    checkProviderMeasurements(plan, catalog),
+    checkMachinePools(plan, catalog),
+    checkExternalControlPlanes(plan, catalog),
+    checkHostedControlPlanes(plan, sized, catalog),
+    checkHostedSize(plan, catalog),
+    checkIgnoredShards(plan, catalog)
   ];
-  return found.flatMap((each) => each || []);
+  return notices.flatMap((notice) => notice || []);
 }
 
-export function limitsOver({limits, scenario}: Unnoticed, catalog: Catalog): Notice[] {
+export function limitsOver({limits, scenario}: PlanWithoutNotices, catalog: Catalog): Notice[] {
   return limits
     .filter(({status}) => status === "over")
     .map((limit) => {
       const {id, managementCluster, source} = limit;
       const remedy = remedyFor({...limit, needs: limit.needs && numberOf(limit.needs)}, scenario, catalog);
       const use = limitUsed(plainUse(limit));
-      const fillings = {managementCluster, limit: lowerFirst(limit.label), use, detail: toSentenceCase(use), remedy};
-      const {obstacle, ...said} = createNotice(catalog, "limit-over", fillings, {field: fieldOf(id, catalog), source});
-      return {...said, code: `limit-${limit.class}`, ...(obstacle && isFatal(limit, catalog) && {obstacle})};
+      const params = {managementCluster, limit: lowerFirst(limit.label), use, detail: toSentenceCase(use), remedy};
+      const {obstacle, ...notice} = createNotice(catalog, "limit-over", params, {
+        field: getLimitField(id, catalog),
+        source
+      });
+      return {...notice, code: `limit-${limit.class}`, ...(obstacle && isFatal(limit, catalog) && {obstacle})};
     });
 }
 
-/** What the configuration of the plan sets, and others have to. */
-function flagsNeeded({limits}: Unnoticed, catalog: Catalog): Notice[] {
+/** Reports the limits that are exceeded unless the flags in the generated configuration are set. */
+function checkRequiredFlags({limits}: PlanWithoutNotices, catalog: Catalog): Notice[] {
   return limits.flatMap(({id, withoutFlags, source}) => {
     if (withoutFlags?.status !== "over") return [];
     const use = limitUsed(plainUse(withoutFlags));
-    return createNotice(catalog, "flags-needed", {use}, {field: fieldOf(id, catalog), source});
+    return createNotice(catalog, "flags-needed", {use}, {field: getLimitField(id, catalog), source});
   });
 }
 
-/** Advice that a management cluster is beyond while a measurement ran as much: both are said. */
-function advicePassed({limits}: Unnoticed, catalog: Catalog): Notice[] {
+/** Reports an object count that exceeds the published recommendation but is within what a benchmark has run. */
+function checkRecommendedObjectCount({limits}: PlanWithoutNotices, catalog: Catalog): Notice[] {
   return limits.flatMap(({id, noun, demand, status, managementCluster, capacity, source}) => {
     const advised = limitRowOf(id, catalog).value;
     if (id !== "objects-per-type" || status === "over" || numberOf(demand) <= advised) return [];
     const measured = numberOf(capacity);
-    const fillings = {managementCluster, demand: formatShort(numberOf(demand)), noun, advised, measured};
-    return createNotice(catalog, `advice-passed/${id}`, fillings, {field: fieldOf(id, catalog), source});
+    const params = {managementCluster, demand: formatShort(numberOf(demand)), noun, advised, measured};
+    return createNotice(catalog, `advice-passed/${id}`, params, {field: getLimitField(id, catalog), source});
   });
 }
 
-function quotaNotKnown({scenario}: Unnoticed, catalog: Catalog) {
+function checkQuotaNames({scenario}: PlanWithoutNotices, catalog: Catalog) {
   const problem = quotaProblem(scenario, catalog);
   return problem && createNotice(catalog, "quota-unknown", problem, {field: problem.field});
 }
 
-function fieldOf(limit: string, catalog: Catalog): FieldKey {
+function getLimitField(limit: string, catalog: Catalog): FieldKey {
   return limitRowOf(limit, catalog).field as FieldKey;
 }
 
-/** One in each region is what one for all gives way to, whatever each of them uses. */
-function raised({management, limits, scenario}: Unnoticed, sized: readonly SizedManagementCluster[], catalog: Catalog) {
+/**
+ * Explains why management clusters were added. With exactly one per region, the cause is the limit that a single
+ * cluster for the whole fleet would exceed, however little each regional cluster uses.
+ */
+function explainAddedClusters(
+  {management, limits, scenario}: PlanWithoutNotices,
+  sized: readonly SizedManagementCluster[],
+  catalog: Catalog
+) {
   if (scenario.managementClusters !== "auto" || !management.raised) return undefined;
+
   const clusters = numberOf(management.clusters);
-  const regions = new Set(sized.map(({part}) => part.region)).size;
-  const isOneEach = regions > 1 && regions === clusters;
+  const regions = new Set(sized.map(({part: fleetShare}) => fleetShare.region)).size;
+  const isOnePerRegion = regions > 1 && regions === clusters;
   const needs = ({id, needs}: LimitValues) => {
-    if (isOneEach) return usedInAll(id, sized);
+    if (isOnePerRegion) return sumLimitUsage(id, sized);
     return needs === null ? 0 : numberOf(needs);
   };
-  const [top] = limits
+  const [strictest] = limits
     .filter(({id}) => limitRowOf(id, catalog).mend === "clusters")
     .sort((a, b) => needs(b) - needs(a));
-  const isByLimit = top && (isOneEach ? needs(top) > 1 : needs(top) >= clusters);
-  const areAlike = sized.some(({isStandard}) => isStandard);
-  const why = [isByLimit && "limit", areAlike && "alike"].filter(Boolean).join("-") || "largest";
-  return createNotice(catalog, `raised-by-limit/${why}`, {
+  const isByLimit = strictest && (isOnePerRegion ? needs(strictest) > 1 : needs(strictest) >= clusters);
+
+  const usesStandardSize = sized.some(({isStandard}) => isStandard);
+  const reason = [isByLimit && "limit", usesStandardSize && "alike"].filter(Boolean).join("-") || "largest";
+  return createNotice(catalog, `raised-by-limit/${reason}`, {
     clusters,
-    regions: isOneEach && regions,
-    limit: top && lowerFirst(top.label),
+    regions: isOnePerRegion && regions,
+    limit: strictest && lowerFirst(strictest.label),
     most: ruleRow(catalog, "hub-clusters").value
   });
 }
 
-/** What all management clusters use of a limit together, as a share of what one may use. */
-function usedInAll(limit: string, sized: readonly SizedManagementCluster[]): number {
-  const own = sized.flatMap(({uses}) => uses().filter(({row}) => row.id === limit));
-  return own.reduce((sum, {filled}) => sum + numberOf(filled), 0);
+/** Returns the total usage of a limit over all management clusters, as a multiple of one cluster's usable capacity. */
+function sumLimitUsage(limit: string, sized: readonly SizedManagementCluster[]): number {
+  const usages = sized.flatMap(({uses: limitUsages}) => limitUsages().filter(({row}) => row.id === limit));
+  return usages.reduce((sum, {filled: usableShare}) => sum + numberOf(usableShare), 0);
 }
 
-const MOST_NAMED = 3;
+const MAX_NAMED_CONSTANTS = 3;
 
-/** One notice for each unit of the ranges, and one where no fleet of this size was measured. An estimate is one at any size. */
-function extrapolated(plan: Unnoticed, sized: readonly SizedManagementCluster[], catalog: Catalog): Notice[] {
-  const most = Math.max(...sized.map(({part}) => numberOf(part.clusters)));
+/**
+ * Reports extrapolation beyond measurements: one notice per measured unit, and one if no fleet this large has been
+ * measured. Constants that are estimates are skipped, because they are uncertain at every size.
+ */
+function checkExtrapolation(
+  plan: PlanWithoutNotices,
+  sized: readonly SizedManagementCluster[],
+  catalog: Catalog
+): Notice[] {
+  const maxClusters = Math.max(...sized.map(({part: fleetShare}) => numberOf(fleetShare.clusters)));
   const {value: known, source} = ruleRow(catalog, "measured-clusters");
-  const passed = measuredRanges(plan, catalog).flatMap(({constant, here, beyond}) =>
+  const exceeded = measuredRanges(plan, catalog).flatMap(({constant, here, beyond}) =>
     beyond && constant.kind !== "estimate" ? {...constant, ...here} : []
   );
-  const notices = groups(passed, ({measuredUnit}) => measuredUnit ?? "").map(([unit, rows]) => {
+
+  const notices = groups(exceeded, ({measuredUnit}) => measuredUnit ?? "").map(([unit, rows]) => {
     const {value = 0, source = ""} = rows[0] ?? {};
     const here = formatQuantity(Math.round(value), unit === "database MB" ? "MB of etcd data" : unit);
     const figures = rows.map(({label}) => (label.startsWith("Ironic") ? label : lowerFirst(label)));
-    const [least = 0, most = 0] = extent(rows, ({measuredTo}) => measuredTo);
-    const fillings = {here, figures, count: figures.length, least, most: most > least && most};
-    return createNotice(catalog, `extrapolated/${figures.length > MOST_NAMED ? "many" : "few"}`, fillings, {source});
+    const [minMeasured = 0, maxMeasured = 0] = extent(rows, ({measuredTo}) => measuredTo);
+    const params = {
+      here,
+      figures,
+      count: figures.length,
+      least: minMeasured,
+      most: maxMeasured > minMeasured && maxMeasured
+    };
+    return createNotice(catalog, `extrapolated/${figures.length > MAX_NAMED_CONSTANTS ? "many" : "few"}`, params, {
+      source
+    });
   });
-  return most > known ? [createNotice(catalog, "extrapolated/fleet", {known, most}, {source}), ...notices] : notices;
+  return maxClusters > known
+    ? [createNotice(catalog, "extrapolated/fleet", {known, most: maxClusters}, {source}), ...notices]
+    : notices;
 }
 
-/** How many times the hardware of the demand the guide asks for, each by a plan of its own, and the roles that cause it. */
-function guideAboveDemand({bases}: Unnoticed, bills: FleetSizing["bills"], catalog: Catalog) {
-  const {value: least} = ruleRow(catalog, "guide-above-demand");
-  const [vcpu, askedVcpu] = [numberOf(bases.guide.vcpu.plan), numberOf(bases.demand.vcpu.plan)];
-  const [memory, askedMemory] = [numberOf(bases.guide.memoryGiB.plan), numberOf(bases.demand.memoryGiB.plan)];
-  const times = Math.max(vcpu / askedVcpu, memory / askedMemory);
-  if (times <= least) return undefined;
-  const causes = vcpuByPart(bills)
-    .filter((part) => part.asked > 0 && part.guide > least * part.asked)
-    .sort((a, b) => b.guide - b.asked - (a.guide - a.asked))
-    .map(({name, guide, asked}) => `${name} (${Math.round(guide / asked)}×)`);
+/** Reports how many times more hardware the guide recommends than calculated sizing, and which nodes cause the gap. */
+function compareGuideWithDemand({bases}: PlanWithoutNotices, bills: FleetSizing["bills"], catalog: Catalog) {
+  const {value: threshold} = ruleRow(catalog, "guide-above-demand");
+  const vcpu = numberOf(bases.guide.vcpu.plan);
+  const calculatedVcpu = numberOf(bases.demand.vcpu.plan);
+  const memory = numberOf(bases.guide.memoryGiB.plan);
+  const calculatedMemory = numberOf(bases.demand.memoryGiB.plan);
+  const times = Math.max(vcpu / calculatedVcpu, memory / calculatedMemory);
+  if (times <= threshold) return undefined;
+
+  const causes = sumVcpuByNodeGroup(bills)
+    .filter((group) => group.calculated > 0 && group.guide > threshold * group.calculated)
+    .sort((a, b) => b.guide - b.calculated - (a.guide - a.calculated))
+    .map(({name, guide, calculated}) => `${name} (${Math.round(guide / calculated)}×)`);
   return createNotice(catalog, "guide-above-demand", {
     times: Math.round(10 * times) / 10,
-    ...{vcpu, memory, managers: managersOf(bills.guide())},
-    ...{askedVcpu, askedMemory, askedManagers: managersOf(bills.demand())},
+    vcpu,
+    memory,
+    managers: countManagementClusters(bills.guide()),
+    askedVcpu: calculatedVcpu,
+    askedMemory: calculatedMemory,
+    askedManagers: countManagementClusters(bills.demand()),
     causes
   });
 }
 
-function managersOf(bill: readonly BillLineValues[]): number {
+function countManagementClusters(bill: readonly BillLineValues[]): number {
   return new Set(bill.flatMap(({managementCluster}) => managementCluster?.match(/^mc\d+$/) ?? [])).size;
 }
 
-/** What a management cluster consists of; the layers above and what hosts control planes are neither. */
-const partsOfManagers: readonly {readonly name: string; readonly roles: readonly Role[]}[] = [
+/** The node groups that are compared with the guide. The global tier and hosted control plane workers are excluded. */
+const comparedNodeGroups: readonly {readonly name: string; readonly roles: readonly Role[]}[] = [
   {name: "the control plane and etcd", roles: ["control-plane", "etcd"]},
   {name: "the workers", roles: ["observability", "controllers", "platform"]}
 ];
 
-/** The vCPU of control planes and of workers by the guide and by demand, over all management clusters. */
-function vcpuByPart(bills: FleetSizing["bills"]) {
-  return partsOfManagers.map(({name, roles}) => {
+/** Returns the total vCPU of the control planes and of the workers, under the guide and under calculated sizing. */
+function sumVcpuByNodeGroup(bills: FleetSizing["bills"]) {
+  return comparedNodeGroups.map(({name, roles}) => {
     const sum = (bill: readonly BillLineValues[]) =>
-      bill.reduce((all, {role, total}) => all + (roles.includes(role) ? numberOf(total.vcpu.plan) : 0), 0);
-    return {name, guide: sum(bills.guide()), asked: sum(bills.demand())};
+      bill.reduce((vcpuSum, {role, total}) => vcpuSum + (roles.includes(role) ? numberOf(total.vcpu.plan) : 0), 0);
+    return {name, guide: sum(bills.guide()), calculated: sum(bills.demand())};
   });
 }
 
-function providerNotCounted({scenario: {provider}}: Unnoticed, catalog: Catalog) {
+function checkProviderMeasurements({scenario: {provider}}: PlanWithoutNotices, catalog: Catalog) {
   const {measured = "nothing", isUnknown} = factsOf(provider);
   if (isUnknown) return createNotice(catalog, "provider-not-counted/unknown");
   if (measured === "objects") return undefined;
   return createNotice(catalog, `provider-not-counted/${measured}-measured`, {provider: factsOf(provider).name});
 }
 
-function workersInPools({scenario, demand}: Unnoticed, catalog: Catalog) {
+function checkMachinePools({scenario, demand}: PlanWithoutNotices, catalog: Catalog) {
   const {workersIn, provider} = scenario;
   if (workersIn === "machine-deployments") return undefined;
+
   const pools = demand.managementClusters.flatMap(({pools}) => pools ?? []);
   if (!pools.length)
     return createNotice(catalog, "no-machine-pools", {provider: optionText(fields.provider, provider)});
-  if (workersIn === "managed-pools" && planesOf(scenario).every((machines) => machines > 0))
+  if (workersIn === "managed-pools" && listControlPlaneSizes(scenario).every((machines) => machines > 0))
     return createNotice(catalog, "pools-not-managed");
-  const isEach = pools.some(({machineObjects}) => numberOf(machineObjects) > 0);
-  return createNotice(catalog, `machine-pools/${isEach ? "each" : "others"}`);
+  const hasMachineObjects = pools.some(({machineObjects}) => numberOf(machineObjects) > 0);
+  return createNotice(catalog, `machine-pools/${hasMachineObjects ? "each" : "others"}`);
 }
 
-function planesOf({classes, controlPlaneMachines}: Scenario): readonly number[] {
+function listControlPlaneSizes({classes, controlPlaneMachines}: Scenario): readonly number[] {
   return classes.length ? classes.map((row) => row.controlPlaneMachines) : [controlPlaneMachines];
 }
 
-/** Where clusters without control-plane machines have their control planes. */
-function controlPlanesElsewhere({scenario}: Unnoticed, catalog: Catalog) {
+/** Reports that clusters without control plane machines are assumed to be cloud-managed, or that nothing is hosted. */
+function checkExternalControlPlanes({scenario}: PlanWithoutNotices, catalog: Catalog) {
   const isManaged = scenario.hostedControlPlanes === "managed";
-  if (!planesOf(scenario).includes(0)) return !isManaged && createNotice(catalog, "nothing-hosted");
+  if (!listControlPlaneSizes(scenario).includes(0)) return !isManaged && createNotice(catalog, "nothing-hosted");
   return isManaged && createNotice(catalog, "control-planes-managed");
 }
 
-function hostedNotices({scenario, bill}: Unnoticed, sized: readonly SizedManagementCluster[], catalog: Catalog) {
-  const hostedOn = ({part, context}: SizedManagementCluster) =>
-    Math.round(numberOf(hostedClusters(part, context) ?? -1));
-  const most = greatest(sized, hostedOn);
-  if (!most || hostedOn(most) < 0) return [];
-  const {part, context} = most;
-  const {flavour, atOnce, surgePercent, volumes} = flavourOf(context);
-  const [loads, allAtOnce] = [hostedLoads(part, context), hostedLoads(part, context, "plan", true)];
-  const more = numberOf(hostedNodes(allAtOnce)) - numberOf(hostedNodes(loads));
+function checkHostedControlPlanes(
+  {scenario, bill}: PlanWithoutNotices,
+  sized: readonly SizedManagementCluster[],
+  catalog: Catalog
+) {
+  const countHosted = ({part: fleetShare, context}: SizedManagementCluster) =>
+    Math.round(numberOf(hostedClusters(fleetShare, context) ?? -1));
+  const busiest = greatest(sized, countHosted);
+  if (!busiest || countHosted(busiest) < 0) return [];
+
+  const {part: fleetShare, context} = busiest;
+  const {flavour: flavor, atOnce, surgePercent, volumes} = flavourOf(context);
+  const loads = hostedLoads(fleetShare, context);
+  const allAtOnce = hostedLoads(fleetShare, context, "plan", true);
+  const extraNodes = numberOf(hostedNodes(allAtOnce)) - numberOf(hostedNodes(loads));
   const pods = Math.round((numberOf(loads[0]?.used ?? 0) * surgePercent) / 100);
-  const isOpen = (scenario.hostedFigures.volumes ?? volumes) > 0 && loads.every(({of}) => of !== "volumes");
+  const isOpen =
+    (scenario.hostedFigures.volumes ?? volumes) > 0 && loads.every(({of: resource}) => resource !== "volumes");
   const nodes = sum(bill, ({role, nodes}) => (role === "hosted-control-planes" ? numberOf(nodes.plan) : 0));
   const fullest = greatest(loads, ({nodes}) => numberOf(nodes))?.name;
-  const fillings = {nodes, fullest, isOpen, clusters: hostedOn(most), pods, more: more > 0 && more, atOnce};
-  const ids = ["control-planes-hosted", ...(hostedOn(most) > atOnce ? ["hosted-surge", `hosted-pace/${flavour}`] : [])];
-  return ids.map((id) => createNotice(catalog, id, fillings));
+
+  const params = {
+    nodes,
+    fullest,
+    isOpen,
+    clusters: countHosted(busiest),
+    pods,
+    more: extraNodes > 0 && extraNodes,
+    atOnce
+  };
+  const ids = [
+    "control-planes-hosted",
+    ...(countHosted(busiest) > atOnce ? ["hosted-surge", `hosted-pace/${flavor}`] : [])
+  ];
+  return ids.map((id) => createNotice(catalog, id, params));
 }
 
-/** Hosted control planes whose clusters, if all are alike, have just passed a size of their maker's. */
-function betweenSizes({scenario, bill}: Unnoticed, catalog: Catalog) {
+/** Warns that hosted control planes need more than planned if every cluster is just above one of the vendor's sizes. */
+function checkHostedSize({scenario, bill}: PlanWithoutNotices, catalog: Catalog) {
   const size = bill.some(({role}) => role === "hosted-control-planes") && sizeIfAlike({scenario, catalog});
   if (!size) return undefined;
   const {label, cores, memoryGiB, source} = size;
@@ -244,75 +303,105 @@ function betweenSizes({scenario, bill}: Unnoticed, catalog: Catalog) {
   return createNotice(catalog, "hosted-between-sizes", {workers, size: label, cores, memoryGiB}, {source});
 }
 
-/** Three machines that carry everything: a fleet that nobody has to plan. */
-function smallFleet({scenario, bill}: Unnoticed, catalog: Catalog) {
+/** Reports that the fleet is small enough for three nodes that run everything. */
+function checkSmallFleet({scenario, bill}: PlanWithoutNotices, catalog: Catalog) {
   const [only, ...others] = bill;
-  const isOne = only?.role === "control-plane" && !others.length && scenario.hosts === "existing";
-  const isSmall = isOne && scenario.clusters <= ruleRow(catalog, "small-fleet-clusters").value;
+  const isAllInOne = only?.role === "control-plane" && !others.length && scenario.hosts === "existing";
+  const isSmall = isAllInOne && scenario.clusters <= ruleRow(catalog, "small-fleet-clusters").value;
   return isSmall && createNotice(catalog, "small-fleet");
 }
 
-/** A platform on as many nodes as its maker says can ask for more than the largest of them have. */
-function nodesTooSmall({platform, bill}: Unnoticed, catalog: Catalog) {
-  const own = bill.filter(({managementCluster, role}) => managementCluster && role !== "hosted-control-planes");
-  const asked = sum(platform?.parts ?? [], ({memoryGiB}) => numberOf(memoryGiB.plan));
-  const has = sum(own, ({total}) => numberOf(total.memoryGiB.plan));
-  return own.length > 0 && asked > has && createNotice(catalog, "nodes-too-small", {asked, has});
+/**
+ * Warns if the components request more memory than the nodes have, which can happen when the vendor fixes the node
+ * count.
+ */
+function checkNodeMemory({platform, bill}: PlanWithoutNotices, catalog: Catalog) {
+  const managementLines = bill.filter(
+    ({managementCluster, role}) => managementCluster && role !== "hosted-control-planes"
+  );
+  const requestedGiB = sum(platform?.parts ?? [], ({memoryGiB}) => numberOf(memoryGiB.plan));
+  const availableGiB = sum(managementLines, ({total}) => numberOf(total.memoryGiB.plan));
+  return (
+    managementLines.length > 0 &&
+    requestedGiB > availableGiB &&
+    createNotice(catalog, "nodes-too-small", {asked: requestedGiB, has: availableGiB})
+  );
 }
 
-/** Two fleets of a size may differ by ten times in what they store, and nobody can know by which. */
-function seriesNotMeasured({scenario, totals}: Unnoticed, catalog: Catalog) {
+/** Warns that the series per cluster are estimated, because fleets of equal size can differ by a factor of ten. */
+function checkSeriesEstimate({scenario, totals}: PlanWithoutNotices, catalog: Catalog) {
   if (!scenario.centraliseMetrics || scenario.seriesPerCluster !== "auto") return undefined;
   return createNotice(catalog, "series-not-measured", {stored: formatShort(numberOf(totals.objectTB.plan))});
 }
 
-/** With many applications Argo CD is never done before it looks at all of them again. Flux takes memory for each at once. */
-function slowSync({platform}: Unnoticed, catalog: Catalog) {
+/** Warns if Argo CD cannot sync all applications within its reconciliation interval, or reports Flux's peak memory. */
+function checkGitOpsSync({platform}: PlanWithoutNotices, catalog: Catalog) {
   const sync = platform?.syncMinutes;
   if (!sync) {
     const flux = platform?.id === "flux" && platform.parts.find(({id}) => id === "flux");
     return flux && createNotice(catalog, "flux-at-once", {most: formatShort(numberOf(flux.memoryGiB.high))});
   }
+
   if (numberOf(sync.byDefault.likely) <= ruleRow(catalog, "argo-reconciliation").value) return undefined;
   const [byDefault, tuned] = [sync.byDefault, sync.tuned].map(({likely}) => formatMinutes(numberOf(likely)));
   return createNotice(catalog, "gitops-sync", {byDefault, tuned});
 }
 
-function fullQueue({scenario}: Unnoticed, sized: readonly SizedManagementCluster[], catalog: Catalog) {
+/** Warns if the user's custom operator cannot reconcile all of its objects within one sync period. */
+function checkCustomOperatorQueue(
+  {scenario}: PlanWithoutNotices,
+  sized: readonly SizedManagementCluster[],
+  catalog: Catalog
+) {
   const {seconds, workers = ruleRow(catalog, "own-operator-workers").value} = scenario.ownTenant;
-  const clusters = Math.max(...sized.map(({part}) => numberOf(part.clusters)));
+  const clusters = Math.max(...sized.map(({part: fleetShare}) => numberOf(fleetShare.clusters)));
   const objects = Math.round((scenario.tenants.own ?? 0) * clusters);
-  const [each, every] = [seconds ?? ruleRow(catalog, "own-operator-seconds").value, scenario.syncPeriodMin];
-  const work = (each * objects) / 60;
-  if (work <= every * workers) return undefined;
+  const secondsPerReconcile = seconds ?? ruleRow(catalog, "own-operator-seconds").value;
+  const periodMinutes = scenario.syncPeriodMin;
+  const work = (secondsPerReconcile * objects) / 60;
+  if (work <= periodMinutes * workers) return undefined;
+
   if (seconds === undefined)
-    return createNotice(catalog, "own-pace-unknown", {objects, seconds: formatShort((60 * every * workers) / objects)});
-  const takes = formatMinutes(work / Math.max(1, workers));
-  return createNotice(catalog, "own-queue", {takes, objects, every: `${every} min`, workers: Math.ceil(work / every)});
+    return createNotice(catalog, "own-pace-unknown", {
+      objects,
+      seconds: formatShort((60 * periodMinutes * workers) / objects)
+    });
+  const duration = formatMinutes(work / Math.max(1, workers));
+  return createNotice(catalog, "own-queue", {
+    takes: duration,
+    objects,
+    every: `${periodMinutes} min`,
+    workers: Math.ceil(work / periodMinutes)
+  });
 }
 
-function shardsNotUsed({scenario: {shards}, management: {layout}}: Unnoticed, catalog: Catalog) {
+function checkIgnoredShards({scenario: {shards}, management: {layout}}: PlanWithoutNotices, catalog: Catalog) {
   return shards !== "auto" && layout !== "sharded" && createNotice(catalog, "shards-not-used", {shards});
 }
 
 /**
- * That each management cluster needs a vCenter or Prism Central of its own, where one would have more machines than it
- * may: the limits of the plan count on it.
+ * Reports that each management cluster needs its own vCenter or Prism Central, if a shared one would exceed its machine
+ * limit. The plan's limit checks assume separate ones.
  */
-function providerPerCluster({scenario: {provider, machines}, management}: Unnoticed, catalog: Catalog) {
-  const maker = factsOf(provider).maker;
-  if (!maker || numberOf(management.clusters) < 2) return undefined;
-  const {value: most, source} = limitRowOf(maker.limit, catalog);
-  return machines > most && createNotice(catalog, "maker-each", {maker: maker.name, machines, most}, {source});
+function checkSharedProviderLimit({scenario: {provider, machines}, management}: PlanWithoutNotices, catalog: Catalog) {
+  const infrastructureManager = factsOf(provider).maker;
+  if (!infrastructureManager || numberOf(management.clusters) < 2) return undefined;
+  const {value: maxMachines, source} = limitRowOf(infrastructureManager.limit, catalog);
+  return (
+    machines > maxMachines &&
+    createNotice(catalog, "maker-each", {maker: infrastructureManager.name, machines, most: maxMachines}, {source})
+  );
 }
 
-/** What mends a limit that is over with the flags of the plan set; undefined where nothing does. */
+/** Describes how to resolve a limit that is exceeded even with tuned flags. Returns `undefined` if nothing helps. */
 export function remedyFor(
-  {id, of, needs}: Pick<Limit, "id" | "of" | "needs">,
+  {id, of: subject, needs}: Pick<Limit, "id" | "of" | "needs">,
   scenario: Pick<Scenario, "clusters">,
   catalog: Catalog
 ): string | undefined {
-  const clusters = needs !== null && needs > 1 && needs <= scenario.clusters ? needs : undefined; // each manages one at least
-  if (id === "client-wave") return formatMessage(catalog, "remedy-sync-period", {of: limitSubjectName(of), clusters});
+  // Each management cluster must manage at least one workload cluster.
+  const clusters = needs !== null && needs > 1 && needs <= scenario.clusters ? needs : undefined;
+  if (id === "client-wave")
+    return formatMessage(catalog, "remedy-sync-period", {of: limitSubjectName(subject), clusters});
   return clusters === undefined ? undefined : formatMessage(catalog, "remedy-clusters", {clusters});
 }

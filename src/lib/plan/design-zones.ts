@@ -1,20 +1,23 @@
-/** Finds the fleet sizes at which the number of management clusters changes, for the marks on the sliders. */
+// Finds the fleet sizes at which the number of management clusters changes, for the marks on the sliders.
 
 import type {Catalog} from "../catalog/tables.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import type {SliderRange} from "../scenario/slider-range.js";
 import {plan} from "./plan.js";
 
-/** A run of stops with the same number of management clusters. It ends where the next one starts. */
+/** A range of slider positions with the same number of management clusters. It ends where the next range starts. */
 export interface DesignZone {
   readonly from: number;
   readonly managementClusters: number;
 }
 
-/** What a slider changes. Moving the cluster slider keeps the machines per cluster if the two are linked. */
+/** The quantity that a slider changes. "linked-clusters" changes the clusters and keeps the machines per cluster. */
 export type SliderKind = "clusters" | "linked-clusters" | "machines";
 
-/** Returns the zones along a slider. It bisects, and so assumes that a larger fleet never needs fewer management clusters. */
+/**
+ * Returns the ranges of a slider in which the management cluster count is constant. It uses bisection, which assumes
+ * that a larger fleet never needs fewer management clusters.
+ */
 export function findDesignZones(
   input: ScenarioInput & {readonly clusters: number; readonly machines: number},
   kind: SliderKind,

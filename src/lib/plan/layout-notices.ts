@@ -1,3 +1,5 @@
+// Builds the notices about the layout: why there are several management clusters, and which requirements it violates.
+
 import {sum} from "d3-array";
 import {numberOf} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
@@ -16,123 +18,138 @@ import {
   type Placement
 } from "../sizing/placement/placement.js";
 
-type Planned = Pick<FiguresValues, "scenario" | "management" | "tier">;
-type Check = (plan: Planned, made: FleetSizing) => Notice | false | undefined;
+type PlanLayout = Pick<FiguresValues, "scenario" | "management" | "tier">;
+type Check = (plan: PlanLayout, sizing: FleetSizing) => Notice | false | undefined;
 
-export const layoutNotices = (plan: Planned, made: FleetSizing): Notice[] =>
-  checks.flatMap((check) => check(plan, made) || []);
+export const layoutNotices = (plan: PlanLayout, sizing: FleetSizing): Notice[] =>
+  checks.flatMap((check) => check(plan, sizing) || []);
 
 const checks: readonly Check[] = [
-  managedRemotely,
-  residencyBroken,
-  remoteForbidden,
-  hostedFromAfar,
-  numberNotUsed,
-  whySeveral,
-  tooFew,
-  proportions,
-  sitesPull
+  checkRemoteRegions,
+  checkResidency,
+  checkRemoteManagementAllowed,
+  checkRemoteHostedControlPlanes,
+  checkIgnoredClusterCount,
+  explainMultipleClusters,
+  checkSecondCluster,
+  checkEnvironmentSizes,
+  checkUnreliableConnections
 ];
 
-const afar = ({management}: {readonly management: Placement}) =>
+const listRemoteRegions = ({management}: {readonly management: Placement}) =>
   managedRegions(management).filter(
     ({name, managedFrom, workloadClusters}) => name !== managedFrom && numberOf(workloadClusters) > 0
   );
 
-const namesOf = (regions: readonly ManagedRegion[]) => ({
+const collectRegionNames = (regions: readonly ManagedRegion[]) => ({
   regions: [...new Set(regions.map(({name}) => name))],
   managers: [...new Set(regions.map(({managedFrom}) => managedFrom))]
 });
 
-function managedRemotely(plan: Planned, {context: {catalog}}: FleetSizing) {
+function checkRemoteRegions(plan: PlanLayout, {context: {catalog}}: FleetSizing) {
   const {layout, regions, environments} = plan.management;
-  const without = environments ? afar(plan) : regions.filter(({managementClusters}) => !numberOf(managementClusters));
-  if (!without.length) return undefined;
-  const names = namesOf(without);
+  const remoteRegions = environments
+    ? listRemoteRegions(plan)
+    : regions.filter(({managementClusters}) => !numberOf(managementClusters));
+  if (!remoteRegions.length) return undefined;
+
+  const names = collectRegionNames(remoteRegions);
   if (environments) return createNotice(catalog, "regions-ignored/environments", names);
   if (!inOneRegion(layout)) return createNotice(catalog, "regions-without-management-cluster", names);
   return createNotice(catalog, "regions-ignored", {first: names.managers, others: names.regions});
 }
 
-function residencyBroken(plan: Planned, {context: {catalog, scenario}}: FleetSizing) {
-  const broken = afar(plan).filter(({name}) => scenario.residency.includes(name));
+function checkResidency(plan: PlanLayout, {context: {catalog, scenario}}: FleetSizing) {
+  const violations = listRemoteRegions(plan).filter(({name}) => scenario.residency.includes(name));
   const id = inOneRegion(plan.management.layout) ? "residency/layout" : "residency/too-few";
-  return broken.length > 0 && createNotice(catalog, id, namesOf(broken));
+  return violations.length > 0 && createNotice(catalog, id, collectRegionNames(violations));
 }
 
-function remoteForbidden(plan: Planned, {context: {catalog, scenario}}: FleetSizing) {
-  const broken = scenario.remoteManagement ? [] : afar(plan);
-  return broken.length > 0 && createNotice(catalog, "remote-management", namesOf(broken));
+function checkRemoteManagementAllowed(plan: PlanLayout, {context: {catalog, scenario}}: FleetSizing) {
+  const violations = scenario.remoteManagement ? [] : listRemoteRegions(plan);
+  return violations.length > 0 && createNotice(catalog, "remote-management", collectRegionNames(violations));
 }
 
-function hostedFromAfar(_: Planned, {subfleets, context: {catalog}}: FleetSizing) {
+function checkRemoteHostedControlPlanes(_: PlanLayout, {subfleets, context: {catalog}}: FleetSizing) {
   const hosted = subfleets.filter(({context}) => hostsControlPlanes(context.scenario));
-  const broken = hosted.flatMap((one) => afar(one));
-  return broken.length > 0 && createNotice(catalog, "hosted-from-afar", namesOf(broken));
+  const violations = hosted.flatMap((subfleet) => listRemoteRegions(subfleet));
+  return violations.length > 0 && createNotice(catalog, "hosted-from-afar", collectRegionNames(violations));
 }
 
-function numberNotUsed({management, scenario}: Planned, {context: {catalog}}: FleetSizing) {
-  const {clusters, managementClusters: wanted} = scenario;
+function checkIgnoredClusterCount({management, scenario}: PlanLayout, {context: {catalog}}: FleetSizing) {
+  const {clusters, managementClusters: requested} = scenario;
   const planned = numberOf(management.clusters);
-  if (wanted === "auto" || wanted === planned) return undefined;
+  if (requested === "auto" || requested === planned) return undefined;
+
   const hasOne = planned === 1 && (management.layout === "single" || management.layout === "sharded");
   const reason = hasOne
     ? "layout"
-    : (management.environments?.length ?? 1) > 1 && planned < Math.max(clusters, wanted)
+    : (management.environments?.length ?? 1) > 1 && planned < Math.max(clusters, requested)
       ? "environments"
       : "fleet";
-  return createNotice(catalog, `management-clusters-not-used/${reason}`, {wanted, clusters, planned});
+  return createNotice(catalog, `management-clusters-not-used/${reason}`, {wanted: requested, clusters, planned});
 }
 
-function whySeveral({management, scenario, tier}: Planned, {subfleets, context: {catalog}}: FleetSizing) {
+function explainMultipleClusters(
+  {management, scenario, tier}: PlanLayout,
+  {subfleets, context: {catalog}}: FleetSizing
+) {
   const managementClusters = numberOf(management.clusters);
   if (managementClusters === 1)
     return scenario.layout === "multi" && scenario.clusters > 1 && createNotice(catalog, "several-not-needed");
   if (scenario.layout !== "auto" || management.raised || managementClusters === subfleets.length) return undefined;
-  const isKept = hasResidencyElsewhere(scenario);
+
+  const hasResidencyRule = hasResidencyElsewhere(scenario);
   if (scenario.managementClusters !== "auto")
     return (
-      !isKept &&
+      !hasResidencyRule &&
       !isBeyondLarge(tier.id) &&
       subfleets.length < 2 &&
       createNotice(catalog, "several-as-set", {managementClusters})
     );
-  if (isKept) return createNotice(catalog, "several-as-kept", {regions: scenario.residency});
+  if (hasResidencyRule) return createNotice(catalog, "several-as-kept", {regions: scenario.residency});
   return scenario.regions.length > 1 && hostsControlPlanes(scenario) && createNotice(catalog, "several-as-hosted");
 }
 
-/** One management cluster where the answers take two. */
-function tooFew(_: Planned, {subfleets, context: {catalog}}: FleetSizing) {
-  const alone = subfleets.find(
+/** Warns if a subfleet has one management cluster although a staged upgrade or the tolerated outage requires two. */
+function checkSecondCluster(_: PlanLayout, {subfleets, context: {catalog}}: FleetSizing) {
+  const singleClusterSubfleet = subfleets.find(
     ({sized, context}) => sized.length === 1 && context.scenario.clusters > 1 && needsSecondManagementCluster(context)
   );
-  if (!alone) return undefined;
-  const {upgradeFirst, outageMinutes} = alone.context.scenario;
+  if (!singleClusterSubfleet) return undefined;
+
+  const {upgradeFirst, outageMinutes} = singleClusterSubfleet.context.scenario;
   return createNotice(catalog, upgradeFirst === "part" ? "takes-two/upgrade" : "takes-two/outage", {
     minutes: outageMinutes
   });
 }
 
-/** Numbers of clusters that the environments were given, and do not have. */
-function proportions({scenario, management: {environments = []}}: Planned, {context: {catalog}}: FleetSizing) {
-  const given = sum(scenario.environments, ({clusters}) => clusters);
+/** Reports that the planned cluster counts of the environments differ from the ones that the user entered. */
+function checkEnvironmentSizes(
+  {scenario, management: {environments = []}}: PlanLayout,
+  {context: {catalog}}: FleetSizing
+) {
+  const entered = sum(scenario.environments, ({clusters}) => clusters);
   const isByClasses = scenario.environments.some(({classes, share, clusters}) => classes && (share ?? clusters));
-  if (!isByClasses && (!given || given === scenario.clusters)) return undefined;
+  if (!isByClasses && (!entered || entered === scenario.clusters)) return undefined;
+
   const sizes = environments.map(({name, workloadClusters}) => `${numberOf(workloadClusters)} in ${name}`);
   return createNotice(catalog, `environment-sizes/${isByClasses ? "classes" : "fleet"}`, {
-    given,
+    given: entered,
     clusters: scenario.clusters,
     sizes
   });
 }
 
-/** Whether sites had better pull their state from Git than be reached from a management cluster. */
-export const shouldPull = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">) =>
+/**
+ * Returns whether many sites on unreliable links should pull their state from Git instead of being managed centrally.
+ */
+export const shouldPull = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): boolean =>
   scenario.connection === "unsteady" &&
   !hostsControlPlanes(scenario) &&
   scenario.clusters >= numberOf(layoutConstant("pulling-sites", catalog).likely);
 
-function sitesPull({scenario}: Planned, {context}: FleetSizing) {
+function checkUnreliableConnections({scenario}: PlanLayout, {context}: FleetSizing) {
   if (scenario.connection === "steady") return undefined;
   const id = shouldPull(context) ? "pull" : hostsControlPlanes(scenario) ? "hosted" : "few";
   return createNotice(context.catalog, `unsteady/${id}`, {clusters: scenario.clusters});

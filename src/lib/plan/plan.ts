@@ -1,3 +1,5 @@
+// Builds a plan from a scenario by sizing the fleet and attaching quotas, cost and notices as lazy properties.
+
 import type {Catalog} from "../catalog/tables.js";
 import {isCloudManagedRole} from "../cost/cloud.js";
 import {computeCost} from "../cost/cost.js";
@@ -23,42 +25,49 @@ import type {Plan, PlanValues} from "./values.js";
 export type {Plan, PlanValues};
 
 /**
- * Sizes a fleet. Pure: the same scenario and catalogue give the same plan.
+ * Plans the management plane for a fleet. It is pure: the same scenario and catalog always give the same plan.
  *
- * @param scenario what is set; the rest is at its default. Fields are taken as checked.
+ * @param scenario the fields that differ from the defaults. They must already be validated.
  */
 export function plan(scenario: ScenarioInput, catalog: Catalog): Plan {
   return evaluateAsNumbers(() => buildPlan(scenario, catalog));
 }
 
-/** Unless the guide decides, an automatic number of management clusters rises until no limit is over that more mend. */
+/** Builds a plan with the current evaluator, so its values can be numbers, explanations or simulation samples. */
 export function buildPlan(input: ScenarioInput, catalog: Catalog): PlanValues {
   const scenario = completeScenario(input, catalog);
-  const made = sizeFleet(scenario, catalog);
-  const {figures, sized, context} = made;
+  const sizing = sizeFleet(scenario, catalog);
+  const {figures, sized, context} = sizing;
   const {management} = figures;
-  const notices = lazy(() => noticesOf(plan, made));
-  const taken = lazy(() => quotasOf({scenario, regions: management.regions, managers: managersIn(figures)}, catalog));
+
+  const notices = lazy(() => noticesOf(plan, sizing));
+  const quotaReport = lazy(() =>
+    quotasOf({scenario, regions: management.regions, managers: managersIn(figures)}, catalog)
+  );
   const plan: PlanValues = defineLazyProperties(figures, {
-    ladder: () => ladderOf(largestPart(sized)?.part, context),
-    quotas: () => taken().quotas,
-    uncheckedQuotas: () => taken().unchecked,
+    ladder: () => buildLadder(largestPart(sized)?.part, context),
+    quotas: () => quotaReport().quotas,
+    uncheckedQuotas: () => quotaReport().unchecked,
     notices
   });
-  blocking.set(
+
+  blockingNoticesByPlan.set(
     plan,
-    lazy(() => warningsFirst(blockingNotices(plan, made)))
+    lazy(() => warningsFirst(blockingNotices(plan, sizing)))
   );
   return addCost(plan, notices, catalog);
 }
 
-const blocking = new WeakMap<object, () => readonly Notice[]>();
+/** The blocking notices of each plan, stored separately so that checking feasibility does not build all notices. */
+const blockingNoticesByPlan = new WeakMap<object, () => readonly Notice[]>();
 
-/** Why a plan cannot be built as specified, as its notices say. */
+/** Returns the reasons why a plan cannot be built as specified. The list is empty for a feasible plan. */
 export const infeasibilityReasons = (plan: Pick<Plan, "notices">): string[] =>
-  (blocking.get(plan)?.() ?? plan.notices).flatMap(({obstacle}) => obstacle ?? []);
+  (blockingNoticesByPlan.get(plan)?.() ?? plan.notices).flatMap(({obstacle}) => obstacle ?? []);
 
-/** A plan that was made without prices, with them, on the terms of a scenario that sizes the same. */
+/**
+ * Returns a priced copy of a plan that was built without prices. `scenario` may differ only in fields that affect cost.
+ */
 export function withCost(plan: PlanValues, scenario: Scenario, catalog: Catalog): PlanValues {
   const copy: PlanValues = Object.defineProperties({} as PlanValues, Object.getOwnPropertyDescriptors(plan));
   return addCost(Object.assign(copy, {scenario}), () => plan.notices, catalog);
@@ -66,37 +75,52 @@ export function withCost(plan: PlanValues, scenario: Scenario, catalog: Catalog)
 
 function addCost(plan: PlanValues, notices: () => PlanValues["notices"], catalog: Catalog): PlanValues {
   const pricing = pricingFor(plan.scenario, catalog);
-  const said = () => addMeasurementLimitNotices(notices(), plan, catalog);
-  if (pricing === undefined) return defineLazyProperties(plan, {notices: said});
+  const sizingNotices = () => addMeasurementLimitNotices(notices(), plan, catalog);
+  if (pricing === undefined) return defineLazyProperties(plan, {notices: sizingNotices});
+
   const cost = lazy(() => computeCost(plan, pricing));
   return defineLazyProperties(plan, {
     cost,
     bought: () => summarizePurchases(plan, cost(), pricing),
-    notices: () => warningsFirst([...said(), ...costNotices(plan, cost(), pricing.book, catalog)])
+    notices: () => warningsFirst([...sizingNotices(), ...costNotices(plan, cost(), pricing.book, catalog)])
   });
 }
 
-/** The tables as they would be had more machines been measured in one management cluster. */
-const measuredFurther = memoize((catalog: Catalog): Catalog => {
+/**
+ * Returns a copy of the catalog in which the largest benchmarked machine count no longer limits a management cluster.
+ */
+const liftMachineBenchmarkLimit = memoize((catalog: Catalog): Catalog => {
   const largestRuns = catalog.largestRuns.map((row) => (row.id === "machine" ? {...row, objects: 1e9} : row));
   return {...catalog, largestRuns};
 });
 
-/** Management clusters that no limit asks for but the end of the measurements are named as that, with their price. */
-function addMeasurementLimitNotices(notices: readonly Notice[], own: PlanValues, catalog: Catalog): Notice[] {
-  return notices.flatMap((said) => {
-    if (said.code !== "raised-by-limit") return said.code === "not-measured-further" ? [] : said; // said without prices
-    const [clusters, other] = [numberOf(own.management.clusters), plan(own.scenario, measuredFurther(catalog))];
-    const more = clusters - other.management.clusters;
-    if (more <= 0) return said;
+/**
+ * Adds a notice, with the extra cost, if some management clusters exist only because larger ones were never
+ * benchmarked.
+ */
+function addMeasurementLimitNotices(notices: readonly Notice[], current: PlanValues, catalog: Catalog): Notice[] {
+  return notices.flatMap((notice) => {
+    // Drop this notice if an unpriced plan already added it, because it is rebuilt below with the cost.
+    if (notice.code !== "raised-by-limit") return notice.code === "not-measured-further" ? [] : notice;
+
+    const clusters = numberOf(current.management.clusters);
+    const unrestricted = plan(current.scenario, liftMachineBenchmarkLimit(catalog));
+    const extraClusters = clusters - unrestricted.management.clusters;
+    if (extraClusters <= 0) return notice;
+
     const usd =
-      own.cost && other.cost ? Math.max(0, Math.round(numberOf(own.cost.month.plan) - other.cost.month.plan)) : 0;
-    const most = rowById(catalog.largestRuns, "machine", "demand/largest-runs.csv").objects;
-    return [said, createNotice(catalog, "not-measured-further", {clusters, more, most, usd})];
+      current.cost && unrestricted.cost
+        ? Math.max(0, Math.round(numberOf(current.cost.month.plan) - unrestricted.cost.month.plan))
+        : 0;
+    const maxMachines = rowById(catalog.largestRuns, "machine", "demand/largest-runs.csv").objects;
+    return [
+      notice,
+      createNotice(catalog, "not-measured-further", {clusters, more: extraClusters, most: maxMachines, usd})
+    ];
   });
 }
 
-function ladderOf(largest: FleetShare | undefined, {input, catalog}: SizingContext): PlanValues["ladder"] {
+function buildLadder(largest: FleetShare | undefined, {input, catalog}: SizingContext): PlanValues["ladder"] {
   const fleet = rungAt(input("clusters"), input("machines"), catalog);
   return {
     fleet,
@@ -105,31 +129,39 @@ function ladderOf(largest: FleetShare | undefined, {input, catalog}: SizingConte
   };
 }
 
+/** The total nodes, vCPU, memory and disk of a plan. */
 export interface PlannedHardware extends Readonly<Record<SizeDimension, Range>> {
+  /** The explanation path of each total. */
   readonly paths: Readonly<Record<SizeDimension, string>>;
+  /** The number of physical servers, if the plan buys any. */
   readonly hosts?: Range;
 }
 
 /**
- * What a plan takes, every figure as it is bought; without a price book, every one as it is asked for. What is bought is
- * more: machines come in sizes, and some parts of the bill are pods, which have machines only once these are bought.
+ * Returns a plan's purchased hardware totals, or its required totals if it has no prices. Purchased totals are higher,
+ * because instances come in fixed sizes and BOM lines that are pods also need machines to run on.
  */
 export function hardwareOf({bought, totals}: Pick<Plan, "bought" | "totals">): PlannedHardware {
-  if (!bought) return {...totals, paths: pathsIn("totals", "nodes")};
+  if (!bought) return {...totals, paths: buildTotalPaths("totals", "nodes")};
   const hosts = hostsOf(bought);
-  const machines = {...bought.totals, nodes: bought.totals.instances, paths: pathsIn("bought.totals", "instances")};
+  const machines = {
+    ...bought.totals,
+    nodes: bought.totals.instances,
+    paths: buildTotalPaths("bought.totals", "instances")
+  };
   return hosts ? {...machines, hosts} : machines;
 }
 
+/** Returns the number of physical servers that a plan buys, or `undefined` if it buys none. */
 export function hostsOf(bought: Plan["bought"]): Range | undefined {
   return bought?.orders.find(({id}) => id === "host")?.count;
 }
 
-function pathsIn(place: string, nodes: string): PlannedHardware["paths"] {
-  return eachColumn((column) => `${place}.${column === "nodes" ? nodes : column}`);
+function buildTotalPaths(prefix: string, nodes: string): PlannedHardware["paths"] {
+  return eachColumn((column) => `${prefix}.${column === "nodes" ? nodes : column}`);
 }
 
-/** Whether a cloud runs what a line of the bill asks for, for a fee: then no machine is bought for it. */
+/** Returns whether a managed Kubernetes service provides a BOM line, so that no machines are purchased for it. */
 export function isRunByCloud(
   line: Pick<BillLineValues, "role">,
   {scenario, cost}: Pick<PlanValues, "scenario" | "cost">
@@ -137,20 +169,23 @@ export function isRunByCloud(
   return scenario.managedControlPlane && cost !== undefined && cost.priceBook !== "onprem" && isCloudManagedRole(line);
 }
 
-/** The demand of the plan's largest management cluster, the one that the ladder and the targets speak of. */
+/** Returns the demand of the plan's reference management cluster, which is the largest unless another was selected. */
 export function largestClusterDemand(plan: Pick<Plan, "demand" | "ladder">): Demand | undefined {
   return allManaged(plan).find(({id}) => id === plan.ladder.largestManagementCluster);
 }
 
-/** The demand of every management cluster, and last that of the canary. */
-export const allManaged = ({demand}: Pick<Plan, "demand">) => demand.managementClusters.concat(demand.canary ?? []);
+/** Returns the demand of every management cluster, with the canary last. */
+export const allManaged = ({demand}: Pick<Plan, "demand">): Demand[] =>
+  demand.managementClusters.concat(demand.canary ?? []);
 
-/** The plan with another management cluster in the place of the largest, which is the one that files are sized for. */
+/**
+ * Returns a copy of a plan whose configuration files are sized for the management cluster `id` instead of the largest.
+ */
 export const withReferenceCluster = (plan: Plan, id: string): Plan => ({
   ...plan,
   ladder: {...plan.ladder, largestManagementCluster: id}
 });
 
-/** Whether a query can be answered: a cloud that runs the control plane keeps the metrics of etcd and scheduler. */
-export const isMetricAvailable = (expr: string, {plan}: {readonly plan: Pick<Plan, "scenario">}) =>
+/** Returns whether a PromQL query can return data. Managed control planes do not expose etcd or scheduler metrics. */
+export const isMetricAvailable = (expr: string, {plan}: {readonly plan: Pick<Plan, "scenario">}): boolean =>
   !plan.scenario.managedControlPlane || !/\b(?:etcd|scheduler)_|"kube-scheduler"/.test(expr);

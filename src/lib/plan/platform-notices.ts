@@ -1,3 +1,5 @@
+// Builds the notices about the platform, such as where a plan goes beyond the vendor's sizes or the benchmarks.
+
 import type {ComponentRow, PlatformRow} from "../catalog/platform-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {Level} from "../engine/estimates.js";
@@ -11,18 +13,23 @@ import {type Component, objectsOn, requestRange, resolvePlatform} from "../sizin
 import {restoresItself} from "../sizing/placement/recovery-time.js";
 import {formatQuantity, formatShort} from "../text/format.js";
 
-/** Where the largest management cluster is beyond what is known of the platform, or of one of its components. */
+/** Returns notices where the largest management cluster exceeds the published or measured range of the platform. */
 export function platformNotices(sized: readonly SizedManagementCluster[], context: SizingContext): Notice[] {
   const {catalog} = context;
   const {row, components} = resolvePlatform(context);
-  const most = (key: "clusters" | "machines") => Math.max(...sized.map(({part}) => numberOf(part[key])));
-  const [clusters, machines] = [most("clusters"), most("machines")];
+  const findMax = (key: "clusters" | "machines") =>
+    Math.max(...sized.map(({part: fleetShare}) => numberOf(fleetShare[key])));
+  const clusters = findMax("clusters");
+  const machines = findMax("machines");
+
   const last = <R extends {platform: string}>(rows: readonly R[]) => rows.findLast(({platform}) => platform === row.id);
   const size = row.sizedBy === "sizes" ? last(catalog.makerSizes) : undefined;
   const use = row.sizedBy === "use" ? last(catalog.platformUse) : undefined;
-  const isSilent = row.sizedBy === "requests" && row.vcpu !== null; // a size that does not say how it grows
+  // The vendor publishes a minimum size, but not how it grows with the fleet.
+  const isGrowthUnknown = row.sizedBy === "requests" && row.vcpu !== null;
   const {label: platform, source} = row;
-  const found = [
+
+  const notices = [
     size &&
       (clusters > size.clustersTo || machines > size.machinesTo) &&
       createNotice(
@@ -31,46 +38,73 @@ export function platformNotices(sized: readonly SizedManagementCluster[], contex
         {platform, knownClusters: size.clustersTo, knownMachines: size.machinesTo, clusters, machines},
         {source: size.source}
       ),
-    nextSize(row, clusters, machines, catalog),
-    use && beyondUse({label: platform, source: use.source}, use.clusters, "clusters", clusters, catalog),
-    isSilent &&
+    checkNextVendorSize(row, clusters, machines, catalog),
+    use && checkMeasuredRange({label: platform, source: use.source}, use.clusters, "clusters", clusters, catalog),
+    isGrowthUnknown &&
       clusters > ruleRow(catalog, "platform-growth-unknown").value &&
       createNotice(catalog, "platform-growth-unknown", {platform, clusters}, {source}),
     restoresItself(context) && createNotice(catalog, "restore-stalls", {platform}),
-    ...components.map((one) => one.row.warnsFromGiB !== null && mayTakeMore(one, one.row.warnsFromGiB, sized, catalog)),
+    ...components.map(
+      (component) =>
+        component.row.warnsFromGiB !== null &&
+        checkMemoryUncertainty(component, component.row.warnsFromGiB, sized, catalog)
+    ),
     ...components.map(({row}) => {
-      const there = row.measuredUnit === "objects" ? Math.round(numberOf(objectsOn(row, clusters, context))) : clusters;
-      return beyondUse(row, row.measuredTo ?? Infinity, row.measuredUnit ?? "", there, catalog);
+      const planned =
+        row.measuredUnit === "objects" ? Math.round(numberOf(objectsOn(row, clusters, context))) : clusters;
+      return checkMeasuredRange(row, row.measuredTo ?? Infinity, row.measuredUnit ?? "", planned, catalog);
     })
   ];
-  return found.flatMap((each) => each || []);
+  return notices.flatMap((notice) => notice || []);
 }
 
-/** Where a fleet that grows needs markedly more at once, as its maker publishes sizes and nothing between them. */
-function nextSize({id, label: platform}: PlatformRow, clusters: number, machines: number, catalog: Catalog) {
+/**
+ * Reports the fleet size at which the vendor's next published node size applies, since there are no sizes in between.
+ */
+function checkNextVendorSize({id, label: platform}: PlatformRow, clusters: number, machines: number, catalog: Catalog) {
   const sizes = catalog.makerSizes.filter((size) => size.platform === id);
-  const at = sizes.findIndex((size) => clusters <= size.clustersTo && machines <= size.machinesTo);
-  const [size, next] = [sizes[at], sizes[at + 1]];
+  const index = sizes.findIndex((size) => clusters <= size.clustersTo && machines <= size.machinesTo);
+  const size = sizes[index];
+  const next = sizes[index + 1];
   if (!size || !next) return undefined;
+
   const {clustersTo, machinesTo, vcpu, memoryGiB} = size;
   const larger = {nodes: next.nodes, nextVcpu: next.vcpu, nextGiB: next.memoryGiB};
   const numbers = {platform, clustersTo, machinesTo, vcpu, memoryGiB, ...larger};
   return createNotice(catalog, "platform-next-size", numbers, {source: next.source});
 }
 
-/** The bill buys the likely memory: a part can take much more in the management cluster where it takes most. */
-function mayTakeMore(one: Component, fromGiB: number, sized: readonly SizedManagementCluster[], catalog: Catalog) {
-  const ranges = sized.map(({demand, context}) => estimateOf(requestRange(one, demand(), context).memoryGiB));
-  const most = (level: Level) => Math.max(...ranges.map((range) => numberOf(range[level])));
-  const fillings = {likely: formatShort(most("likely")), high: formatShort(most("high"))};
-  return most("high") - most("likely") > fromGiB && createNotice(catalog, `part-memory/${one.row.id}`, fillings);
+/** Warns if a component's high memory estimate is well above the likely estimate, which the BOM is sized for. */
+function checkMemoryUncertainty(
+  component: Component,
+  fromGiB: number,
+  sized: readonly SizedManagementCluster[],
+  catalog: Catalog
+) {
+  const ranges = sized.map(({demand, context}) => estimateOf(requestRange(component, demand(), context).memoryGiB));
+  const findMax = (level: Level) => Math.max(...ranges.map((range) => numberOf(range[level])));
+  const params = {likely: formatShort(findMax("likely")), high: formatShort(findMax("high"))};
+  return (
+    findMax("high") - findMax("likely") > fromGiB && createNotice(catalog, `part-memory/${component.row.id}`, params)
+  );
 }
 
 type Measured = Pick<ComponentRow, "label" | "source">;
 
-function beyondUse({label: name, source}: Measured, to: number, unit: string, there: number, catalog: Catalog) {
+function checkMeasuredRange(
+  {label: name, source}: Measured,
+  measuredTo: number,
+  unit: string,
+  planned: number,
+  catalog: Catalog
+) {
   return (
-    there > to &&
-    createNotice(catalog, "platform-extrapolated/use", {name, known: formatQuantity(to, unit), there}, {source})
+    planned > measuredTo &&
+    createNotice(
+      catalog,
+      "platform-extrapolated/use",
+      {name, known: formatQuantity(measuredTo, unit), there: planned},
+      {source}
+    )
   );
 }

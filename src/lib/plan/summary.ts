@@ -1,4 +1,5 @@
-/** States the result of one plan in a headline and a few sentences. It is fast enough to run on every frame of a slider drag. */
+// States the result of one plan in a headline and a few sentences. It is fast enough to run on every frame of a
+// slider drag.
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
@@ -7,7 +8,7 @@ import {formatCount, formatNumber, formatPercent, lowerFirst, upperFirst} from "
 import {infeasibleText} from "./headline.js";
 import {hardwareOf, type Plan, plan} from "./plan.js";
 
-/** Returns, for example, "1,800 clusters need 6 management clusters in 3 regions". */
+/** Describes a plan's design, such as "1,800 clusters need 6 management clusters in 3 regions". */
 export function describeDesign({scenario, management}: Plan): string {
   const regions = management.regions.filter(({managementClusters}) => managementClusters > 0).length;
   const fleet = formatCount(scenario.clusters, "clusters");
@@ -25,7 +26,7 @@ export function describeProblem(planned: Plan, catalog: Catalog): string {
   return infeasibleText(planned, catalog) || (exceeded ? `A limit is exceeded: ${limitUsed(exceeded)}.` : "");
 }
 
-/** Returns the limit that sets the number of management clusters, or else the closest limit. */
+/** Describes the limit that sets the number of management clusters, or else the closest limit. */
 export function describeConstraint({management, needed, limits, binding}: Plan): string {
   const strictest = greatest(Object.values(needed), ({managementClusters}) => managementClusters);
   const deciding = limits.find(({id}) => id === strictest?.limit);

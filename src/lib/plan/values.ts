@@ -1,3 +1,5 @@
+// Declares the type of a plan, which the pages, the CLI and the library all read.
+
 import type {CostValues} from "../cost/cost.js";
 import type {BoughtValues} from "../cost/purchase-summary.js";
 import type {Evaluated} from "../engine/value.js";
@@ -6,22 +8,27 @@ import type {LadderRung} from "../sizing/base/guide.js";
 import type {QuotaValues, UncheckedQuotaValues} from "../sizing/fleet/quotas.js";
 import type {FiguresValues} from "../sizing/fleet/size-fleet.js";
 
-/** The schema of its JSON is headroom.plan/2. */
+/** A complete plan: sizing, quotas, cost and notices. Its JSON follows the schema headroom.plan/2. */
 export interface PlanValues extends FiguresValues {
-  /** S000's figures, never averaged with the bill: for the fleet as one, and for the largest management cluster. */
+  /**
+   * Reference sizes from source S000's tables, for the whole fleet and the largest management cluster. The BOM ignores
+   * them.
+   */
   readonly ladder: {
     readonly fleet: LadderRung;
     readonly largest: LadderRung;
     readonly largestManagementCluster: string;
   };
-  /** What the fleet takes of the quotas of its provider; the one that ends first stands first. */
+  /** The fleet's usage of its provider's quotas. The quota that a growing fleet would exhaust first is listed first. */
   readonly quotas: readonly QuotaValues[];
-  /** Quotas of the provider of which nobody can say that they are enough. */
+  /** The provider quotas that cannot be checked, because their size or their usage is unknown. */
   readonly uncheckedQuotas: readonly UncheckedQuotaValues[];
-  /** Where the catalogue holds the price book that the scenario names. */
+  /** The cost of the plan. It is absent if the scenario's price book is not loaded. */
   readonly cost?: CostValues;
+  /** The instances, servers and disks that the plan buys. It is absent if the scenario's price book is not loaded. */
   readonly bought?: BoughtValues;
   readonly notices: readonly Notice[];
 }
 
+/** A complete plan with plain numbers, as `plan()` returns it. */
 export type Plan = Evaluated<PlanValues>;

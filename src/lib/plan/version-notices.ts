@@ -1,3 +1,5 @@
+// Builds the notices about compatibility between the Cluster API version and the infrastructure provider's version.
+
 import type {Catalog} from "../catalog/tables.js";
 import type {Notice} from "../model/bill.js";
 import {createNotice} from "../model/messages.js";
@@ -5,16 +7,27 @@ import {capiFor} from "../scenario/scenario.js";
 import {componentOf, type Versions, versionOf} from "../sizing/demand/controllers.js";
 import {monthText} from "../text/dates.js";
 
-/** The version of a provider in a scenario, with what it is called; undefined where it has no versions. */
-export function providerRelease(scenario: Versions, {capiVersions}: Catalog) {
+/** An infrastructure provider's release from the catalog, with a display name such as "CAPA v2.9". */
+export type ProviderRelease = Catalog["capiVersions"][number] & {readonly name: string};
+
+/** A Cluster API contract version that is scheduled for removal, with the name of the provider release that uses it. */
+export type ProviderContractRemoval = Catalog["capiContracts"][number] & {readonly name: string};
+
+/**
+ * Returns the scenario's provider release, or `undefined` if the provider is not versioned separately from Cluster API.
+ */
+export function providerRelease(scenario: Versions, {capiVersions}: Catalog): ProviderRelease | undefined {
   const component = componentOf("infrastructure", scenario);
   const version = component && versionOf(component, scenario);
-  const row = capiVersions.find((each) => each.component === component && each.version === version);
+  const row = capiVersions.find((candidate) => candidate.component === component && candidate.version === version);
   return row?.builtWith ? {...row, name: `${row.component.toUpperCase()} ${row.version}`} : undefined;
 }
 
-/** The contract that a provider speaks, with the release of Cluster API that drops it, if one is known. */
-export function contractEnd(scenario: Versions, catalog: Catalog) {
+/**
+ * Returns the contract that the provider implements and the Cluster API release that drops it, or `undefined` if none
+ * does.
+ */
+export function contractEnd(scenario: Versions, catalog: Catalog): ProviderContractRemoval | undefined {
   const release = providerRelease(scenario, catalog);
   const row = catalog.capiContracts.find(({id}) => id === release?.contract);
   return release && row?.endsWith ? {...row, name: release.name} : undefined;
@@ -23,15 +36,17 @@ export function contractEnd(scenario: Versions, catalog: Catalog) {
 export function versionNotices(scenario: Versions, catalog: Catalog): Notice[] {
   const release = providerRelease(scenario, catalog);
   if (!release) return [];
+
   const {name: provider, builtWith, needs, contract, source} = release;
   const {capiVersion: capi} = scenario;
-  const ends = contractEnd(scenario, catalog);
-  const end = ends && {release: ends.endsWith, month: monthText(ends.endsOn ?? "")};
+  const removal = contractEnd(scenario, catalog);
+  const end = removal && {release: removal.endsWith, month: monthText(removal.endsOn ?? "")};
   const chosen = capi === capiFor(scenario.provider, scenario.providerVersion) ? "by-plan" : "chosen";
-  const fillings = {provider, builtWith, capi, contract};
+  const params = {provider, builtWith, capi, contract};
+
   return [
-    ...(builtWith === capi ? [] : [createNotice(catalog, `untested-versions/${chosen}`, fillings, {source})]),
+    ...(builtWith === capi ? [] : [createNotice(catalog, `untested-versions/${chosen}`, params, {source})]),
     ...(needs ? [createNotice(catalog, "provider-needs", {provider, needs}, {source})] : []),
-    ...(ends ? [createNotice(catalog, "contract-ends", {provider, contract, ...end}, {source: ends.source})] : [])
+    ...(removal ? [createNotice(catalog, "contract-ends", {provider, contract, ...end}, {source: removal.source})] : [])
   ];
 }
