@@ -160,3 +160,24 @@ test("on a phone both sliders are visible, and the drawer leaves half of the scr
   expect((await page.locator(".drawer").boundingBox())?.y).toBeGreaterThanOrEqual(narrow.height / 2);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(narrow.width);
 });
+
+test("a new plan drops the example's settings and shows no deltas until a slider moves", async () => {
+  const {page, problems} = await visit("");
+  const strip = page.locator(".baseline-strip");
+  await button(page, "Start my own plan").click();
+  await enter(page, "Workload clusters", "350");
+  await inAddress(page).toEqual({clusters: "350"});
+  expect(await strip.textContent()).toMatch(/^New plan 350 clusters/);
+  expect(page.url()).not.toContain("baseline");
+
+  await clusterSlider(page).press("ArrowRight");
+  await expect.poll(() => strip.textContent()).toMatch(/^Baseline 350 clusters, 7,000 machinesWhat-if \+\d+ clusters/);
+  expect(problems).toEqual([]);
+});
+
+test("Undo returns from a new plan to the example", async () => {
+  const {page} = await visit("");
+  await button(page, "Start my own plan").click();
+  await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
+  expect(await page.locator(".baseline-strip").textContent()).toMatch(/^XL example 1,800 clusters/);
+});

@@ -26,7 +26,8 @@ async function exportReservedBom(live: LivePlan): Promise<void> {
 
   const reserved = planReserved({...live, value: forecast});
   const bom = bomOf(reserved, live.currency, reserved.value.addedPurchase);
-  save(fileName("bom-reserve-now", live.plan.scenario, "csv"), bomCsv(bom), "text/csv");
+  const scope = `Reserve now (covers growth to ${forecast.reserve.until})`;
+  save(fileName("bom-reserve-now", live.plan.scenario, "csv"), bomCsv({...bom, scope}), "text/csv");
 }
 
 export function otherDownloads(): HTMLElement {

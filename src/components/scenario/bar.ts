@@ -143,6 +143,20 @@ function fleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void) 
     updateZones();
   }
 
+  // Typing a count enters a new plan, but dragging a slider starts a what-if, which needs a baseline.
+  const pinDraft = ({target}: Event) => {
+    const isDrag = target instanceof HTMLInputElement && target.type === "range";
+    if (isDrag && store.isDraft) pinBeforeDrag(target);
+  };
+  for (const {element} of [clusters, machines]) element.addEventListener("input", pinDraft, {capture: true});
+
+  /** Pinning redraws the slider at its old position, so the dragged position is restored afterward. */
+  function pinBeforeDrag(slider: HTMLInputElement): void {
+    const dragged = slider.value;
+    store.setBaseline(store.value);
+    slider.value = dragged;
+  }
+
   store.on("settle", updateZones);
   return {elements: [clusters.element, machines.element], show, recenter, updateZones};
 }

@@ -1,38 +1,57 @@
 /** The strip below the input bar, which names the baseline and lists the settings that differ from it. */
 
 import {describeChanges} from "../../lib/scenario/describe-changes.js";
+import {withoutExampleSettings} from "../../lib/scenario/scale-tiers.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {formatCount} from "../../lib/text/format.js";
 import {button, el} from "../dom.js";
 import type {ScenarioStore} from "./store.js";
 
+const HINTS = {
+  example: "Drag a slider to try a what-if, or start a plan for your own fleet.",
+  draft: "Enter your fleet and settings. To compare changes, pin the plan or drag a slider.",
+  baseline: "Change any input to compare it with this baseline."
+};
+const TITLES = {example: "XL example", draft: "New plan", baseline: "Baseline"};
+
 export function baselineStrip(store: ScenarioStore): HTMLElement {
+  const title = el("b", "");
   const fleet = el("span", "");
   const changes = el("span", "what-if");
   const reset = button("Reset to baseline", () => {
     if (store.differsFromBaseline) store.replace(store.baseline, "Reset to the baseline.");
   });
   const pin = button("Pin as baseline", () => store.setBaseline(store.value));
+  const start = button("Start my own plan", startOwnPlan, "primary");
+  start.title = "Removes the example's regions and optional tiers, and keeps your changes";
+
+  function startOwnPlan(): void {
+    store.startDraft(withoutExampleSettings(store.value), "Removed the example's settings and kept your changes.");
+    pin.focus(); // the button that had the focus is now hidden
+  }
 
   function show(): void {
+    const state = store.isExample ? "example" : store.isDraft ? "draft" : "baseline";
     const {clusters, machines} = completeScenario(store.baseline, store.catalog);
     const changed = describeChanges(store.baseline, store.value, store.catalog).join("; ");
+
+    title.textContent = TITLES[state];
     fleet.textContent = `${formatCount(clusters, "clusters")}, ${formatCount(machines, "machines")}`;
     changes.title = changed;
     changes.replaceChildren(
-      ...(changed
-        ? [el("b", "", "What-if"), " ", el("span", "delta", changed)]
-        : [el("span", "hint", "Change any input to compare it with this baseline.")])
+      ...(changed ? [el("b", "", "What-if"), " ", el("span", "delta", changed)] : [el("span", "hint", HINTS[state])])
     );
+
+    start.hidden = state !== "example";
     // A button with the disabled attribute would lose the focus as soon as it was pressed.
     reset.ariaDisabled = String(!changed);
-    pin.ariaDisabled = String(!changed);
+    pin.ariaDisabled = String(!changed && state !== "draft");
   }
 
   store.on("change", show);
   store.on("baseline", show);
   show();
 
-  const baseline = el("span", "", el("i", "baseline-ring"), el("b", "", "Baseline"), " ", fleet);
-  return el("div", "baseline-strip", baseline, changes, el("span", "actions", reset, pin));
+  const baseline = el("span", "", el("i", "baseline-ring"), title, " ", fleet);
+  return el("div", "baseline-strip", baseline, changes, el("span", "actions", start, reset, pin));
 }

@@ -4,6 +4,7 @@ import type {Catalog} from "../../lib/catalog/tables.js";
 import {fields, type ScenarioInput} from "../../lib/scenario/fields.js";
 import type {Changes} from "../../lib/scenario/forms/form.js";
 import {formatLink} from "../../lib/scenario/link.js";
+import {openingScenario} from "../../lib/scenario/scale-tiers.js";
 import {scenarioProblem, withoutUnusedFields} from "../../lib/scenario/scenario.js";
 
 export type {Changes};
@@ -26,6 +27,8 @@ export class ScenarioStore {
   #value: ScenarioInput;
   #settledValue: ScenarioInput;
   #baseline: ScenarioInput;
+  /** While a new plan is being entered, the scenario and baseline that Undo returns to. */
+  #beforeDraft: {readonly value: ScenarioInput; readonly baseline: ScenarioInput} | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #past: ScenarioInput[] = [];
   readonly #future: ScenarioInput[] = [];
@@ -52,6 +55,16 @@ export class ScenarioStore {
 
   get differsFromBaseline(): boolean {
     return this.#differ(this.#value, this.#baseline);
+  }
+
+  /** Whether the user is still entering a new plan. The baseline then follows the scenario, so no deltas are shown. */
+  get isDraft(): boolean {
+    return this.#beforeDraft !== undefined;
+  }
+
+  /** Whether the baseline is the example fleet that the site opens with. */
+  get isExample(): boolean {
+    return !this.isDraft && !this.#differ(this.#baseline, openingScenario);
   }
 
   /** Adds a listener and returns a function that removes it. */
@@ -114,8 +127,16 @@ export class ScenarioStore {
 
   setBaseline(baseline: ScenarioInput): void {
     this.settle();
+    this.#beforeDraft = undefined;
     this.#baseline = baseline;
     this.#emit("baseline");
+  }
+
+  /** Replaces the scenario with a new plan, which has no baseline of its own until `setBaseline()` is called. */
+  startDraft(next: Changes, message: string): void {
+    this.settle();
+    this.#beforeDraft = {value: this.#value, baseline: this.#baseline};
+    this.replace(next, message);
   }
 
   notify(text: string, canUndo = false): void {
@@ -142,6 +163,7 @@ export class ScenarioStore {
     if (!next) return;
 
     to.push(this.#value);
+    if (next === this.#beforeDraft?.value) this.setBaseline(this.#beforeDraft.baseline);
     this.#settledValue = next;
     this.#show(next);
     this.notify("");
@@ -152,7 +174,9 @@ export class ScenarioStore {
     this.#value = input;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.settle(), SETTLE_MS);
+    if (this.isDraft) this.#baseline = input;
     this.#emit("change");
+    if (this.isDraft) this.#emit("baseline");
   }
 
   #emit<Event extends keyof StoreEvents>(event: Event, ...details: Parameters<StoreEvents[Event]>): void {

@@ -11,7 +11,9 @@ import type {BoughtLine} from "../cost/purchase-summary.js";
 import type {BillLine} from "../model/bill.js";
 import {isRunByCloud, type Plan} from "../plan/plan.js";
 import {extraCosts} from "../plan/roll-up.js";
+import {GLOBAL} from "../scenario/parse.js";
 import {type Currency, displayCurrency} from "../text/currency.js";
+import {formatCount, formatNumber} from "../text/format.js";
 
 export type TierId = (typeof tierGroups)[number]["id"];
 
@@ -41,11 +43,15 @@ export interface BomLine extends Costs {
   /** The minimum IOPS and the maximum p99 write latency of each disk; `undefined` if there is no target. */
   readonly iops: number | undefined;
   readonly latencyMs: number | undefined;
+  /** The on-premises servers that the line shares with the rest of its region; "" in a cloud. */
+  readonly runsOn: string;
 }
 
 export interface Bom {
   readonly lines: readonly BomLine[];
   readonly currency: Currency;
+  /** Which hardware the BOM lists: "Required today", or "Reserve now" with the date that it covers. */
+  readonly scope: string;
 }
 
 export interface BomOptions {
@@ -84,7 +90,7 @@ export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
       costOnlyLine(ADDED_PURCHASE_ID, addedPurchase.name, {upfront: addedPurchase.usd, monthly: 0, amortized: 0})
     );
 
-  return {lines: roundCosts([...hardware, ...others], currency.rate), currency};
+  return {lines: roundCosts([...hardware, ...others], currency.rate), currency, scope: "Required today"};
 }
 
 const tierByRole = new Map(tierGroups.flatMap(({id, roles}) => roles.map((role): [Role, TierId] => [role, id])));
@@ -115,8 +121,21 @@ function describeLine(line: BillLine, bought: BoughtLine | undefined, plan: Plan
     diskGiB: bought ? diskPerVmGiB(bought) : 0,
     objectTB: Math.round(10 * (line.objectTB?.plan ?? 0)) / 10,
     iops: (hasTargets && line.iops) || undefined,
-    latencyMs: (hasTargets && line.latencyMs) || undefined
+    latencyMs: (hasTargets && line.latencyMs) || undefined,
+    runsOn: bought?.hosts ? describeServers(bought.region, plan) : ""
   };
+}
+
+/** Returns, for example, "4 new servers in dc1 (64 cores and 512 GiB RAM each)". */
+function describeServers(region: string, {bought, cost, scenario}: Plan): string {
+  const [order] = bought?.orders ?? [];
+  if (order?.id !== "host") return "Existing hosts";
+
+  // The global tier runs in the first region.
+  const site = region === GLOBAL ? scenario.regions[0]?.name : region;
+  const pool = cost?.hosts.find((candidate) => candidate.region === site);
+  const servers = pool ? `${formatCount(pool.hosts.plan, "new servers")} in ${site}` : "New servers";
+  return `${servers} (${formatNumber(order.cores)} cores and ${formatNumber(order.memoryGiB)} GiB RAM each)`;
 }
 
 function itemOf(line: BillLine, bought: BoughtLine | undefined, plan: Plan): string {
@@ -141,6 +160,7 @@ function costOnlyLine(id: string, name: string, usd: Costs): BomLine {
     objectTB: 0,
     iops: undefined,
     latencyMs: undefined,
+    runsOn: "",
     ...usd
   };
 }

@@ -4,8 +4,8 @@ import {type Bom, type BomLine, tierName} from "../bom/bom.js";
 import {type Columns, renderCsv} from "../text/columns.js";
 import type {Currency} from "../text/currency.js";
 
-export function bomCsv({lines, currency}: Bom): string {
-  return renderCsv(bomColumns(currency), lines);
+export function bomCsv({lines, currency, scope}: Bom): string {
+  return renderCsv({Scope: () => scope, ...bomColumns(currency)}, lines);
 }
 
 /** Returns the columns of the CSV file, which the order workbook's BOM sheet shares. */
@@ -16,6 +16,7 @@ export function bomColumns(currency: Currency): Columns<BomLine> {
     Tier: ({tier}) => (tier ? tierName(tier) : "Other costs"),
     Component: ({component}) => component,
     Item: ({item}) => item,
+    "Runs on": ({runsOn}) => runsOn,
     Quantity: ({quantity}) => quantity || "",
     "vCPU each": ({vcpu}) => vcpu || "",
     "RAM each (GiB)": ({memoryGiB}) => memoryGiB || "",

@@ -40,6 +40,23 @@ export const scaleTierPresets: readonly ScaleTierPreset[] = [
 /** The scenario that the site opens with if its address has no query. */
 export const openingScenario: ScenarioInput = xl.input;
 
+/** Returns a scenario without the settings that still have the opening example's value. Whatever the user changed is kept. */
+export function withoutExampleSettings(input: ScenarioInput): ScenarioInput {
+  const example: Readonly<Record<string, unknown>> = openingScenario;
+  const {regions, ...others} = input;
+  const changed = Object.fromEntries(Object.entries(others).filter(([key, value]) => value !== example[key]));
+  const hasOwnRegions = regions && listNames(regions) !== listNames(threeRegions);
+
+  // The two counts belong together: one of them alone would get a default for the other.
+  const hasOwnCounts = "clusters" in changed || "machines" in changed;
+  const counts = Object.entries(others).filter(([key]) => hasOwnCounts && (key === "clusters" || key === "machines"));
+  return {...changed, ...Object.fromEntries(counts), ...(hasOwnRegions && {regions})};
+}
+
+function listNames(regions: readonly Region[]): string {
+  return regions.map(({name}) => name).join();
+}
+
 /** The settings that describe one fleet's size and design. A preset replaces them and keeps the rest, such as provider and prices. */
 const replacedFields: readonly string[] = [
   "classes",

@@ -38,9 +38,17 @@ describe.each(bomScenarios)("bomCsv() for %s", (_, input) => {
 });
 
 describe("bomCsv()", () => {
+  test("names the new servers that the VMs run on", () => {
+    const plan = planOf({clusters: 60, provider: "metal3"});
+    const [row] = parse(bomCsv(buildBom(plan)));
+
+    expect(row?.Scope).toBe("Required today");
+    expect(row?.["Runs on"]).toContain(`${plan.bought?.orders[0]?.count.plan} new servers in `);
+  });
+
   test.each(["=1+1", "+1+1", "-1+1", "@SUM(A1)"])("keeps a spreadsheet from evaluating the region %s", (name) => {
     const {lines, currency} = buildBom(planOf({clusters: 60}));
-    const [row] = parse(bomCsv({currency, lines: lines.map((line) => ({...line, region: name}))}));
+    const [row] = parse(bomCsv({currency, scope: "", lines: lines.map((line) => ({...line, region: name}))}));
 
     expect(row?.Region).toBe(`'${name}`);
   });

@@ -2,7 +2,12 @@ import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {describeProblem} from "../../../src/lib/plan/summary.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {applyPreset, openingScenario, scaleTierPresets} from "../../../src/lib/scenario/scale-tiers.js";
+import {
+  applyPreset,
+  openingScenario,
+  scaleTierPresets,
+  withoutExampleSettings
+} from "../../../src/lib/scenario/scale-tiers.js";
 import {catalog} from "../../library.js";
 
 const presetOf = (id: string): ScenarioInput => scaleTierPresets.find((preset) => preset.id === id)?.input ?? {};
@@ -58,5 +63,20 @@ describe("applyPreset", () => {
 
   test("keeps the user's first region for a single-region preset", () => {
     expect(applyPreset({regions: regionsNamed("dc1", "dc2")}, presetOf("small")).regions).toEqual(regionsNamed("dc1"));
+  });
+});
+
+describe("withoutExampleSettings", () => {
+  test("removes all of the unchanged example", () => {
+    expect(withoutExampleSettings(openingScenario)).toEqual({});
+  });
+
+  test("keeps the user's settings and regions", () => {
+    const own = {provider: "aws", etcdNodes: "shared", regions: regionsNamed("dc1", "dc2")} as const;
+    expect(withoutExampleSettings({...openingScenario, ...own})).toEqual(own);
+  });
+
+  test("keeps both counts if one changed", () => {
+    expect(withoutExampleSettings({...openingScenario, clusters: 350})).toEqual({clusters: 350, machines: 45_000});
   });
 });
