@@ -6,7 +6,7 @@ import {compareAll, compareTotals} from "../src/lib/compare/compare.js";
 import {memo} from "../src/lib/compare/memo.js";
 import {growthText} from "../src/lib/export/growth.js";
 import {billCsv, planFile} from "../src/lib/export/plan.js";
-import {planText} from "../src/lib/export/terminal.js";
+import {planText} from "../src/lib/export/plan-text.js";
 import {failureOf} from "../src/lib/failure/failure.js";
 import {forecastGrowth} from "../src/lib/growth/forecast.js";
 import {layoutsOf} from "../src/lib/layout/layouts.js";

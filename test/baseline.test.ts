@@ -3,7 +3,7 @@ import {expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {exitCode} from "../src/lib/cli/exit-codes.js";
 import {run} from "../src/lib/cli/run.js";
-import {planText} from "../src/lib/export/terminal.js";
+import {planText} from "../src/lib/export/plan-text.js";
 import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {presets} from "../src/lib/scenario/scenario.js";

@@ -1,12 +1,17 @@
+// Enforces the import order of the directories in src/lib, and checks that the architecture guide documents it.
+
 import {existsSync, readdirSync, readFileSync} from "node:fs";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {type Import, importsOf, sourceFiles} from "./imports.js";
 
-const lib = "src/lib";
+const LIB = "src/lib";
+const SIZING = `${LIB}/sizing`;
 
-/** From the ground up: a folder imports only from folders on lines above its own. */
-const order = [
-  ["text"],
+/** Layers are listed from lowest to highest. A directory can import only from itself and from earlier layers. */
+type Layers = readonly (readonly string[])[];
+
+const libLayers: Layers = [
+  ["engine", "text"],
   ["catalog"],
   ["scenario"],
   ["model"],
@@ -15,80 +20,130 @@ const order = [
   ["plan"],
   ["failure"],
   ["bom"],
-  ["lists", "layout", "growth", "sweep", "whatif", "verify", "config"],
-  ["operations", "workload"],
+  ["lists", "layout", "growth", "sweep", "whatif", "workload"],
   ["risk"],
-  ["compare"],
+  ["compare", "queries"],
   ["export"],
+  ["operations"],
   ["cli"]
 ];
 
-test("src/lib has the folders of the order, and no others", () => {
-  const folders = readdirSync(lib, {withFileTypes: true}).filter((entry) => entry.isDirectory());
-  expect(folders.map(({name}) => name).sort()).toEqual(order.flat().sort());
+const sizingLayers: Layers = [["base"], ["demand"], ["nodes"], ["placement"], ["cluster"], ["fleet"]];
+
+const libImports = readImports(LIB);
+
+describe("src/lib", () => {
+  test("assigns every directory to a layer", () => {
+    expect(listDirectories(LIB)).toEqual(libLayers.flat().sort());
+  });
+
+  test("imports values and types only from lower layers", () => {
+    expect(libImports.length).toBeGreaterThan(1_000); // Guards against an import reader that finds nothing.
+    expect(findViolations(libImports, LIB, libLayers)).toEqual([]);
+  });
+
+  test("has no import cycles", () => {
+    const graph = new Map<string, string[]>(sourceFiles(LIB).map((file) => [file, []]));
+    for (const {file, target} of libImports) graph.get(file)?.push(target.replace(/\.js$/, ".ts"));
+    expect(findCyclicModules(graph)).toEqual([]);
+  });
 });
 
-test("architecture.md has the folders in this order, each with a module to read first", () => {
-  const text = readFileSync("docs/contributing/architecture.md", "utf8");
-  const rows = [...text.matchAll(/^\| `(\w+)` \| .* \| `([\w/.-]+)` \|$/gm)];
-  expect(rows.map(([, folder]) => folder)).toEqual(order.flat());
-  const first = rows.map(([, folder, module = ""]) => (module.includes("/") ? module : `${lib}/${folder}/${module}`));
-  const drawn = [...text.matchAll(/components\/[\w-]+\.ts/g)].map(([module]) => `src/${module}`);
-  expect(drawn.length).toBeGreaterThan(5);
-  expect([...first, ...drawn].filter((module) => !existsSync(module))).toEqual([]);
+describe("src/lib/sizing", () => {
+  test("assigns every directory to a layer", () => {
+    expect(listDirectories(SIZING)).toEqual(sizingLayers.flat().sort());
+  });
+
+  test("imports only from earlier sizing steps", () => {
+    const internal = readImports(SIZING).filter(({target}) => target.startsWith(`${SIZING}/`));
+    expect(internal.length).toBeGreaterThan(20);
+    expect(findViolations(internal, SIZING, sizingLayers)).toEqual([]);
+  });
 });
 
-test("a folder imports only from folders below it, types too", () => {
-  const imports = sourceFiles(lib).flatMap((file) => importsOf(file, readFileSync(file, "utf8")));
-  expect(imports.length).toBeGreaterThan(1_000); // a reader that finds nothing would find nothing wrong
-  expect(upward(imports)).toEqual([]);
+describe("lab", () => {
+  test("is not imported by anything in src", () => {
+    const files = sourceFiles("src").filter((file) => !file.startsWith("src/.observablehq/"));
+    const imports = files.flatMap((file) => importsOf(file, readFileSync(file, "utf8")));
+    expect(imports.filter(({target}) => target.startsWith("lab/"))).toEqual([]);
+  });
 });
 
-test("an import from above is found, with the file and what it imports", () => {
-  const text = 'import type {Plan} from "../plan/plan.js";\nconst later = () => import("../export/plan.js");';
-  expect(upward(importsOf("src/lib/cost/cost.ts", text))).toEqual([
-    "src/lib/cost/cost.ts imports src/lib/plan/plan.js",
-    "src/lib/cost/cost.ts imports src/lib/export/plan.js"
-  ]);
-  expect(upward(importsOf("src/lib/cost/cost.ts", 'export {a} from "../rollout/a.js";'))).toHaveLength(1);
-  expect(upward(importsOf("src/lib/cost/cost.ts", 'import {b} from "../model/b.js";'))).toEqual([]);
+describe("architecture.md", () => {
+  const guide = readFileSync("docs/contributing/architecture.md", "utf8");
+  const rows = [...guide.matchAll(/^\| `(\w+)` \| .* \| `([\w/.-]+)` \|$/gm)];
+
+  test("lists the layers in order", () => {
+    expect(rows.map(([, directory]) => directory)).toEqual(libLayers.flat());
+  });
+
+  test("names an existing module to start with in each layer", () => {
+    const modules = rows.map(([, directory, module = ""]) => (module.includes("/") ? module : `${LIB}/${directory}/${module}`));
+    expect(modules.filter((module) => !existsSync(module))).toEqual([]);
+  });
+
+  test("names only existing components", () => {
+    const modules = [...guide.matchAll(/components\/[\w-]+\.ts/g)].map(([module]) => `src/${module}`);
+    expect(modules.length).toBeGreaterThan(5);
+    expect(modules.filter((module) => !existsSync(module))).toEqual([]);
+  });
 });
 
-test("no modules import each other in circles", () => {
-  const files = sourceFiles(lib);
-  const imports = new Map(files.map((file) => [file, importsOf(file, readFileSync(file, "utf8")).map(targetFile)]));
-  expect(circles(imports)).toEqual([]);
-  expect(circles(new Map(Object.entries({a: ["b"], b: ["c"], c: ["b"]})))).toEqual(["b", "c"]);
+describe("findViolations", () => {
+  const checkCostModule = (source: string) => findViolations(importsOf("src/lib/cost/cost.ts", source), LIB, libLayers);
+
+  test("reports type-only and dynamic imports from a higher layer", () => {
+    const source = 'import type {Plan} from "../plan/plan.js";\nconst later = () => import("../export/plan.js");';
+    expect(checkCostModule(source)).toEqual([
+      "src/lib/cost/cost.ts imports src/lib/plan/plan.js",
+      "src/lib/cost/cost.ts imports src/lib/export/plan.js"
+    ]);
+  });
+
+  test("reports a re-export from another directory in the same layer", () => {
+    expect(checkCostModule('export {a} from "../rollout/a.js";')).toHaveLength(1);
+  });
+
+  test("allows an import from a lower layer", () => {
+    expect(checkCostModule('import {b} from "../model/b.js";')).toEqual([]);
+  });
+
+  test("reports a sizing step that imports a later step", () => {
+    const imports = importsOf(`${SIZING}/demand/demand.ts`, 'import {a} from "../fleet/a.js";');
+    expect(findViolations(imports, SIZING, sizingLayers)).toHaveLength(1);
+  });
 });
 
-const targetFile = ({target}: Import) => target.replace(/\.js$/, ".ts");
+describe("findCyclicModules", () => {
+  test("returns only the modules in the cycle", () => {
+    expect(findCyclicModules(new Map(Object.entries({a: ["b"], b: ["c"], c: ["b"]})))).toEqual(["b", "c"]);
+  });
+});
 
-/** What is left once those that import nothing of the others, and those that none of them imports, are taken away. */
-function circles(imports: ReadonlyMap<string, readonly string[]>): string[] {
-  const isHeld = (file: string) =>
-    imports.get(file)?.some((target) => imports.has(target)) &&
-    [...imports.values()].some((targets) => targets.includes(file));
-  const left = new Map([...imports].filter(([file]) => isHeld(file)));
-  return left.size === imports.size ? [...left.keys()] : circles(left);
+function readImports(directory: string): Import[] {
+  return sourceFiles(directory).flatMap((file) => importsOf(file, readFileSync(file, "utf8")));
 }
 
-function upward(imports: readonly Import[]): string[] {
-  return imports.filter(({file, target}) => !isBelow(folderOf(target), folderOf(file))).map(said);
+function listDirectories(parent: string): string[] {
+  const directories = readdirSync(parent, {withFileTypes: true}).filter((entry) => entry.isDirectory());
+  return directories.map(({name}) => name).sort();
 }
 
-function said({file, target}: Import): string {
-  return `${file} imports ${target}`;
+/** Describes each import whose target is neither in the importer's own subdirectory of `root` nor in a lower layer. */
+function findViolations(imports: readonly Import[], root: string, layers: Layers): string[] {
+  const getDirectory = (path: string) => path.replace(`${root}/`, "").split("/")[0] ?? "";
+  const getLayer = (path: string) => layers.findIndex((directories) => directories.includes(getDirectory(path)));
+  const isAllowed = ({file, target}: Import) =>
+    getDirectory(target) === getDirectory(file) || (getLayer(target) >= 0 && getLayer(target) < getLayer(file));
+
+  return imports.filter((entry) => !isAllowed(entry)).map(({file, target}) => `${file} imports ${target}`);
 }
 
-/** Whether a file in `above` may import from `below`. */
-function isBelow(below: string, above: string): boolean {
-  return below === above || (line(below) >= 0 && line(below) < line(above));
-}
-
-function line(folder: string): number {
-  return order.findIndex((folders) => folders.includes(folder));
-}
-
-function folderOf(file: string): string {
-  return file.split("/")[2] ?? "";
+/** Returns the modules in import cycles, by repeatedly removing those that have no imports or no importers left. */
+function findCyclicModules(graph: ReadonlyMap<string, readonly string[]>): string[] {
+  const imported = new Set([...graph.values()].flat());
+  const remaining = new Map(
+    [...graph].filter(([file, targets]) => imported.has(file) && targets.some((target) => graph.has(target)))
+  );
+  return remaining.size === graph.size ? [...remaining.keys()] : findCyclicModules(remaining);
 }

@@ -1,5 +1,5 @@
 import type {ConfigTables} from "../catalog/tables.js";
-import {changesText, checkedText, configText} from "../export/terminal.js";
+import {changesText, checkedText, configText} from "../operations/config/terminal-report.js";
 import {actionText, summarizeGrowth} from "../growth/actions.js";
 import {isGrowing} from "../growth/fleet.js";
 import {type CheckVersions, checkText} from "../operations/config/check/check.js";

@@ -1,4 +1,4 @@
-import {verifyText} from "../export/terminal.js";
+import {verifyText} from "../operations/health-check/terminal-report.js";
 import {formatMessage} from "../model/messages.js";
 import {describeAssumptions} from "../operations/health-check/assumptions.js";
 import {fleetOf, withSnapshotPools} from "../operations/health-check/cluster.js";

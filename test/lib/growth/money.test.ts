@@ -8,7 +8,7 @@ import {growthText, paymentsCsv} from "../../../src/lib/export/growth.js";
 import {memoCells} from "../../../src/lib/export/memo.js";
 import {orderCsv} from "../../../src/lib/export/order.js";
 import {billCsv} from "../../../src/lib/export/plan.js";
-import {planText} from "../../../src/lib/export/terminal.js";
+import {planText} from "../../../src/lib/export/plan-text.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";

@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import {planText} from "../../../src/lib/export/terminal.js";
+import {planText} from "../../../src/lib/export/plan-text.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {managedOffer, optionalTiers, tierRows} from "../../../src/lib/plan/tiers.js";
 import {pricedCatalog} from "../../library.js";
