@@ -78,7 +78,9 @@ describe("architecture.md", () => {
   });
 
   test("names an existing module to start with in each layer", () => {
-    const modules = rows.map(([, directory, module = ""]) => (module.includes("/") ? module : `${LIB}/${directory}/${module}`));
+    const modules = rows.map(([, directory, module = ""]) =>
+      module.includes("/") ? module : `${LIB}/${directory}/${module}`
+    );
     expect(modules.filter((module) => !existsSync(module))).toEqual([]);
   });
 

@@ -1,4 +1,4 @@
-/** Draws the architecture diagram as a standalone SVG for slides and print. It uses fixed light colors and no stylesheet. */
+// Draws the architecture diagram as a standalone SVG for slides and print, with fixed light colors and no stylesheet.
 
 import {groups, max, sum} from "d3-array";
 import {type Architecture, cardTitle, type RegionBox} from "../bom/architecture.js";
@@ -33,58 +33,59 @@ const REGIONS_PER_ROW = 3;
 const LEGEND_COLUMNS = 3;
 const CHARACTER_WIDTH = 7.5;
 
-/** A piece of the drawing with its origin at the top left. */
+/** A block is a piece of the drawing whose origin is at its top left corner. */
 interface Block {
   readonly markup: string;
   readonly height: number;
 }
 
-/** Draws a block that fits a width. */
+/** Draws a block that fits the given width in pixels. */
 type Draw = (width: number) => Block;
 
+/** Returns the SVG markup of the architecture diagram, with a box per region and a square per VM. */
 export function architectureSvg(architecture: Architecture, plan: Plan, {hasTitle = true} = {}): string {
   const {global, regions} = architecture;
   const title = describeDesign(plan);
-  const regionRows = chunk(regions.map(regionZone), REGIONS_PER_ROW).map((zones) =>
+  const regionRows = chunk(regions.map(drawRegion), REGIONS_PER_ROW).map((zones) =>
     row(zones, Math.min(regions.length, REGIONS_PER_ROW))
   );
-  const parts = [
+  const sections = [
     ...(hasTitle ? [textLine(title, "One square is one VM", 16)] : []),
-    ...(global.length ? [globalZone(architecture)] : []),
+    ...(global.length ? [drawGlobalTier(architecture)] : []),
     ...regionRows,
-    legend(regions.flatMap(({cards}) => cards.flatMap(({pools}) => pools)))
+    drawLegend(regions.flatMap(({cards}) => cards.flatMap(({pools}) => pools)))
   ];
 
-  const {markup, height} = column(parts, GAP)(WIDTH - 2 * MARGIN);
-  const total = height + 2 * MARGIN;
+  const {markup, height} = column(sections, GAP)(WIDTH - 2 * MARGIN);
+  const totalHeight = height + 2 * MARGIN;
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${total}" viewBox="0 0 ${WIDTH} ${total}" role="img"`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${totalHeight}" viewBox="0 0 ${WIDTH} ${totalHeight}" role="img"`,
     ` font-family="Segoe UI, Helvetica, Arial, sans-serif"><title>${escapeXml(title)}</title>`,
     `<rect width="100%" height="100%" fill="${colors.paper}"/>${translate(MARGIN, MARGIN, markup)}</svg>\n`
   ].join("");
 }
 
-function globalZone({global, globalRegion}: Architecture): Draw {
+function drawGlobalTier({global, globalRegion}: Architecture): Draw {
   const cards = groups(global, ({tier}) => tier).map(([tier, lines]) => {
     const {objectTB} = sumLines(lines);
-    const contents = objectTB ? bar(tierColors["object-storage"]) : squares(lines);
+    const contents = objectTB ? bar(tierColors["object-storage"]) : drawVmSquares(lines);
     const size = objectTB ? `${formatNumber(objectTB)} TB` : describeTotals(lines);
     return box(colors.paper, [textLine(tier ? tierName(tier) : "", size), contents]);
   });
   return box(colors.zone, [textLine("Global tier", `Hosted in ${globalRegion}`), row(cards, cards.length)]);
 }
 
-function regionZone({name, cards, shared, lines, managedFrom, workloadClusters, machines}: RegionBox): Draw {
+function drawRegion({name, cards, shared, lines, managedFrom, workloadClusters, machines}: RegionBox): Draw {
   const clusters = cards.map((card) => {
     const isGroup = card.ids.length > 1;
     const title = isGroup ? `${cardTitle(card)} × ${card.ids.length}` : cardTitle(card);
     const load = `${formatCount(card.workloadClusters, "clusters")}${isGroup ? " each" : ""}`;
-    return box(colors.paper, [textLine(title, load), squares(card.pools)]);
+    return box(colors.paper, [textLine(title, load), drawVmSquares(card.pools)]);
   });
   return box(colors.zone, [
     textLine(name, lines.length ? describeTotals(lines) : `Managed from ${managedFrom}`),
     ...clusters,
-    ...(shared.length ? [box(colors.paper, [textLine("Regional services", ""), squares(shared)])] : []),
+    ...(shared.length ? [box(colors.paper, [textLine("Regional services", ""), drawVmSquares(shared)])] : []),
     note(`${formatCount(workloadClusters, "clusters")}, ${formatCount(machines, "machines")}`)
   ]);
 }
@@ -94,7 +95,7 @@ function describeTotals(lines: readonly BomLine[]): string {
   return `${formatCount(vms, "VMs")}, ${formatNumber(vcpu)} vCPU`;
 }
 
-function legend(pools: readonly BomLine[]): Draw {
+function drawLegend(pools: readonly BomLine[]): Draw {
   const entries = groups(pools, ({tier}) => tier).flatMap(([tier, [first]]): Draw[] => {
     if (!tier || !first) return [];
     const label = text(`${tierName(tier)}: ${describeSizes([first]).join()}`, SQUARE + 6, {fill: colors.soft});
@@ -107,7 +108,7 @@ function legend(pools: readonly BomLine[]): Draw {
 }
 
 /** Draws one square per VM, wrapping at the width. A large pool is one square with its count. */
-function squares(lines: readonly BomLine[]): Draw {
+function drawVmSquares(lines: readonly BomLine[]): Draw {
   return (width) => {
     let x = 0;
     let y = 0;
@@ -155,8 +156,8 @@ const note =
   (width) => ({markup: text(content, width / 2, {fill: colors.soft, "text-anchor": "middle"}), height: LINE_HEIGHT});
 
 function text(content: string, x: number, attributes: Readonly<Record<string, string | number>> = {}): string {
-  const all = Object.entries({x, y: 13, "font-size": 12, fill: colors.ink, ...attributes});
-  return `<text ${all.map(([name, value]) => `${name}="${value}"`).join(" ")}>${escapeXml(content)}</text>`;
+  const allAttributes = Object.entries({x, y: 13, "font-size": 12, fill: colors.ink, ...attributes});
+  return `<text ${allAttributes.map(([name, value]) => `${name}="${value}"`).join(" ")}>${escapeXml(content)}</text>`;
 }
 
 function box(fill: string, contents: readonly Draw[]): Draw {
@@ -168,20 +169,20 @@ function box(fill: string, contents: readonly Draw[]): Draw {
   };
 }
 
-function column(parts: readonly Draw[], gap: number): Draw {
+function column(children: readonly Draw[], gap: number): Draw {
   return (width) => {
-    const blocks = parts.map((draw) => draw(width));
-    const topOf = (index: number) => sum(blocks.slice(0, index), ({height}) => height + gap);
-    const markup = blocks.map((block, index) => translate(0, topOf(index), block.markup)).join("");
-    return {markup, height: Math.max(0, topOf(blocks.length) - gap)};
+    const blocks = children.map((draw) => draw(width));
+    const getTop = (index: number) => sum(blocks.slice(0, index), ({height}) => height + gap);
+    const markup = blocks.map((block, index) => translate(0, getTop(index), block.markup)).join("");
+    return {markup, height: Math.max(0, getTop(blocks.length) - gap)};
   };
 }
 
-function row(parts: readonly Draw[], columns: number): Draw {
+function row(children: readonly Draw[], columns: number): Draw {
   return (width) => {
-    const each = Math.floor((width - GAP * (columns - 1)) / columns);
-    const blocks = parts.map((draw) => draw(each));
-    const markup = blocks.map((block, index) => translate(index * (each + GAP), 0, block.markup)).join("");
+    const columnWidth = Math.floor((width - GAP * (columns - 1)) / columns);
+    const blocks = children.map((draw) => draw(columnWidth));
+    const markup = blocks.map((block, index) => translate(index * (columnWidth + GAP), 0, block.markup)).join("");
     return {markup, height: max(blocks, ({height}) => height) ?? 0};
   };
 }

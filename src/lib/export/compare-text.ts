@@ -1,4 +1,4 @@
-/** Formats the report of `headroom compare --format table`. Hardware and cost come from the BOM, as on the site. */
+// Formats the report of `headroom compare --format table`. Hardware and cost come from the BOM, as on the site.
 
 import {groups, sum} from "d3-array";
 import {type Bom, buildBom} from "../bom/bom.js";
@@ -12,8 +12,8 @@ import {type Currency, convertAmounts, displayCurrency, formatAmount, formatMone
 import {formatNumber, paragraphs, upperFirst} from "../text/format.js";
 import {formatTable, section, type TableRow, wrap} from "../text/terminal.js";
 
-/** With more scenarios than this, the differences need a table of their own to fit the terminal. */
-const MAX_WITH_DIFFERENCES = 3;
+/** The report puts the differences in a separate table above this many scenarios, so that it fits the terminal. */
+const MAX_SCENARIOS_IN_ONE_TABLE = 3;
 
 const failureTitles: Readonly<Record<FailureScope, string>> = {
   site: "Zone failure",
@@ -29,7 +29,7 @@ const hardwareNames = {
   objectTB: "Object storage (TB)"
 } as const;
 
-/** One row of the report, with a value for each scenario. Money is in whole units of the display currency. */
+/** A metric is one row of the report, with a value per scenario. Money is in whole units of the display currency. */
 interface Metric {
   readonly group: string;
   readonly name: string;
@@ -37,7 +37,7 @@ interface Metric {
   readonly isMoney?: boolean;
 }
 
-/** Returns a summary of each scenario and a table of their metrics. Letters stand in for the names, which can be long. */
+/** Formats a summary of each scenario and a table of their metrics. Letters stand in for the scenario names. */
 export function compareReport(compared: readonly Compared[]): string {
   const currency = displayCurrency(compared[0]?.plan.scenario ?? {});
   const letters = compared.map((_, index) => String.fromCharCode("A".charCodeAt(0) + index));
@@ -47,16 +47,16 @@ export function compareReport(compared: readonly Compared[]): string {
 
   const values = (metric: Metric) => valueCells(metric, currency);
   const differences = (metric: Metric) => differenceCells(metric, currency);
-  if (compared.length <= MAX_WITH_DIFFERENCES) {
+  if (compared.length <= MAX_SCENARIOS_IN_ONE_TABLE) {
     const cells = (metric: Metric) => [...values(metric), ...differences(metric)];
-    return paragraphs(...summaries, metricsTable([...letters, ...differenceHeadings], metrics, cells));
+    return paragraphs(...summaries, formatMetricsTable([...letters, ...differenceHeadings], metrics, cells));
   }
 
   const changed = metrics.filter((metric) => differences(metric).some(Boolean));
   return paragraphs(
     ...summaries,
-    metricsTable(letters, metrics, values),
-    section("Differences", metricsTable(differenceHeadings, changed, differences))
+    formatMetricsTable(letters, metrics, values),
+    section("Differences", formatMetricsTable(differenceHeadings, changed, differences))
   );
 }
 
@@ -123,10 +123,10 @@ function costTotals(compared: readonly Compared[], totals: readonly BomTotals[],
 
 function tierMetrics(boms: readonly Bom[]): Metric[] {
   const tiersByScenario = boms.map((bom) => groupBom(bom, "tier"));
-  const all = tiersByScenario.flat().sort((a, b) => Number(!a.tier) - Number(!b.tier));
+  const allTiers = tiersByScenario.flat().sort((a, b) => Number(!a.tier) - Number(!b.tier));
 
-  return [...new Set(all.map(({name}) => name))].flatMap((group) => {
-    const tiers = tiersByScenario.map((own) => own.find(({name}) => name === group));
+  return [...new Set(allTiers.map(({name}) => name))].flatMap((group) => {
+    const tiers = tiersByScenario.map((tierGroups) => tierGroups.find(({name}) => name === group));
     const amortized = tiers.map((tier) => tier?.amortized);
     return [...hardwareMetrics(group, tiers), {group, name: "Amortized monthly", values: amortized, isMoney: true}];
   });
@@ -145,14 +145,14 @@ function failureMetrics(compared: readonly Compared[], {rate}: Currency): Metric
   });
 }
 
-function metricsTable(
+function formatMetricsTable(
   headings: readonly string[],
   metrics: readonly Metric[],
-  cellsOf: (metric: Metric) => string[]
+  getCells: (metric: Metric) => string[]
 ): string {
-  const body = groups(metrics, ({group}) => group).flatMap(([title, own]): TableRow[] => [
+  const body = groups(metrics, ({group}) => group).flatMap(([title, groupMetrics]): TableRow[] => [
     `${title}:`,
-    ...own.map((metric) => [metric.name, ...cellsOf(metric)])
+    ...groupMetrics.map((metric) => [metric.name, ...getCells(metric)])
   ]);
   return formatTable(["METRIC", ...headings], body);
 }

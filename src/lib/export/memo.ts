@@ -1,4 +1,4 @@
-/** Writes a decision memo as spreadsheet cells, with the same rows and the same currency as the page. */
+// Writes a decision memo as spreadsheet cells, with the same rows and the same currency as the page.
 
 import type {Catalog} from "../catalog/tables.js";
 import {type Memo, recommendation} from "../compare/memo.js";
@@ -7,7 +7,12 @@ import {moneyRows} from "../growth/money.js";
 import {convertAmounts, displayCurrency, formatMoney} from "../text/currency.js";
 import {BYTE_ORDER_MARK, type Cell, formatCsvLine} from "../text/format.js";
 
-/** @param budget the P90 budget of the selected option in USD */
+/**
+ * Lays out a decision memo as rows of spreadsheet cells.
+ *
+ * @param reason The user's rationale for the selected option, or "" to omit that row.
+ * @param budget The P90 budget of the selected option in USD.
+ */
 export function memoCells(memo: Memo, reason: string, catalog: Catalog, budget?: number): Cell[][] {
   const {title, date, options, selected, fleet, warnings, openIssues, assumptions, prices} = memo;
   const {plan, money} = options[selected] ?? {};
@@ -33,6 +38,7 @@ export function memoCells(memo: Memo, reason: string, catalog: Catalog, budget?:
   ];
 }
 
+/** Formats the cells of a decision memo as CSV, with a byte order mark so that Excel reads it as UTF-8. */
 export function memoCsv(cells: readonly (readonly Cell[])[]): string {
   return `${BYTE_ORDER_MARK}${cells.map(formatCsvLine).join("")}`;
 }

@@ -1,15 +1,17 @@
+// Builds the cost summary and cash flow tables for the TCO sheet of a workbook.
+
 import type {Catalog} from "../catalog/tables.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import {buildCashFlow, moneyRows} from "../growth/money.js";
 
-/** What is paid for a growing fleet, with its budget where that has been drawn. */
+/** A cost forecast holds the cost totals and payments of a growing fleet, and its P90 budget in USD if simulated. */
 export interface PaidAhead extends Pick<GrowthForecast, "money" | "payments"> {
   readonly budget?: number | undefined;
 }
 
 type Cells = (string | number)[][];
 
-/** Returns the headline costs and the cash flow as two tables for a sheet, or none without prices. */
+/** Returns the cost summary and the cash flow as two tables of cells, or no tables if the plan has no prices. */
 export function moneyTables({money, payments, budget}: PaidAhead, catalog: Pick<Catalog, "sentences">): Cells[] {
   if (!money) return [];
   const costs = moneyRows(money, catalog, budget).map(({name, usd, notes}) => [name, usd, notes.join(" ")]);

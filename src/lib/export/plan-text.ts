@@ -1,4 +1,4 @@
-/** Formats the report of `headroom plan --format table`. */
+// Formats the report of `headroom plan --format table`.
 
 import {groups} from "d3-array";
 import {ADDED_PURCHASE_ID, type Bom, buildBom, costKeys} from "../bom/bom.js";
@@ -52,18 +52,19 @@ import {
   reserveNow
 } from "./terminal-parts.js";
 
+/** These options control how much the terminal report of a plan shows. */
 export interface PlanTextOptions {
-  /** Whether to append everything that the summary leaves out. */
+  /** If true, the report also includes the action plan, per-node sizing, optional tiers, all limits and notes. */
   readonly details?: boolean | undefined;
 }
 
-/** The code of the notice that the plan stays within its limits only with the generated configuration. */
+/** This notice says that the plan stays within its limits only with the generated configuration. */
 const FLAGS_NEEDED = "flags-needed";
 
 /**
- * Returns the answer, BOM, cost, closest limits and warnings of a plan, at most 100 columns wide.
+ * Formats the summary, BOM, cost, closest limits and warnings of a plan for a terminal, at most 100 columns wide.
  *
- * @param forecast Without it, the report covers only the current fleet.
+ * @param forecast The growth forecast. If it is omitted, the report covers only the current fleet.
  */
 export function planText(plan: Plan, catalog: Catalog, forecast?: Forecast, {details}: PlanTextOptions = {}): string {
   const warnings = plan.notices.filter(({level, code}) => level === "warning" || code === FLAGS_NEEDED);
@@ -71,7 +72,7 @@ export function planText(plan: Plan, catalog: Catalog, forecast?: Forecast, {det
   const bom = buildBom(plan, {addedPurchase: findAddedPurchase(plan, forecast?.money)});
 
   return paragraphs(
-    wrap(answerText(plan, catalog, forecast)),
+    wrap(formatSummary(plan, catalog, forecast)),
     bomSection(plan, bom, catalog, forecast),
     costSection(plan, catalog, forecast),
     forecast && closestLimitsSection(forecast, details),
@@ -81,18 +82,18 @@ export function planText(plan: Plan, catalog: Catalog, forecast?: Forecast, {det
       bulletList(forecast?.notices.map(({message}) => message) ?? [])
     ),
     details
-      ? paragraphs(detailsText(plan, bom, catalog, forecast), section("Notes", noticeList(notes, bom.currency)))
-      : detailsHint(notes.length)
+      ? paragraphs(formatDetails(plan, bom, catalog, forecast), section("Notes", noticeList(notes, bom.currency)))
+      : formatDetailsHint(notes.length)
   );
 }
 
-function answerText(plan: Plan, catalog: Catalog, forecast: Forecast | undefined): string {
+function formatSummary(plan: Plan, catalog: Catalog, forecast: Forecast | undefined): string {
   if (!forecast) return headline(plan, catalog);
   const {heading, lead} = answerOf(forecast);
   return `${heading} ${lead}`;
 }
 
-function detailsHint(noteCount: number): string {
+function formatDetailsHint(noteCount: number): string {
   const last = noteCount ? formatCount(noteCount, "notes") : "cost breakdown";
   return `Add --details for the action plan, per-node sizing, optional tiers, all limits and ${last}.`;
 }
@@ -106,9 +107,9 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecast |
   ];
   const groupRow = (group: BomGroup) => row(group.name, group.tier ? describeSizes(group.lines) : [], group);
 
-  const all = groupBom(bom, "tier");
-  const today = all.filter(({key}) => key !== ADDED_PURCHASE_ID);
-  const added = all.find(({key}) => key === ADDED_PURCHASE_ID);
+  const tierGroups = groupBom(bom, "tier");
+  const today = tierGroups.filter(({key}) => key !== ADDED_PURCHASE_ID);
+  const added = tierGroups.find(({key}) => key === ADDED_PURCHASE_ID);
   const rows = [
     ...today.map(groupRow),
     row("Required today", [], sumLines(today.flatMap(({lines}) => lines))),
@@ -158,7 +159,7 @@ function closestLimitsSection(forecast: Forecast, withNotes = false): string {
   return section(CLOSEST_LIMITS_TITLE, table, withNotes ? closestLimitsNotes(rows) : scope);
 }
 
-function detailsText(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecast | undefined): string {
+function formatDetails(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecast | undefined): string {
   const convert = (text: string) => convertAmounts(text, bom.currency);
   const existingHosts = checkExistingHostFit(plan, catalog);
   return paragraphs(
@@ -167,7 +168,7 @@ function detailsText(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecast 
     existingHosts && section("Existing hosts", wrap(convert(ownHostsWords(existingHosts, catalog)))),
     requirementsSection(plan),
     optionalTiersSection(plan, catalog, bom.currency),
-    section("Other options", bulletList(otherOptions(plan, catalog).map(convert))),
+    section("Other options", bulletList(listOtherOptions(plan, catalog).map(convert))),
     costBreakdownSection(plan, bom, catalog),
     forecast && paymentsByYear(forecast),
     limitsSection(plan.limits),
@@ -219,7 +220,7 @@ function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency):
   );
 }
 
-function otherOptions(plan: Plan, catalog: Catalog): string[] {
+function listOtherOptions(plan: Plan, catalog: Catalog): string[] {
   if (!plan.cost) return [];
   const managed = managedOffer(plan, catalog);
   const metrics = metricsCompared(plan, catalog);
@@ -242,9 +243,9 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   if (!cost) return "";
 
   const components = groups(lines, ({role, component}) => (role ? roleName(role) : component));
-  const rows = components.map(([name, own]) => {
-    const {upfront, monthly} = sumLines(own);
-    const ids = new Set(own.map(({id}) => id));
+  const rows = components.map(([name, componentLines]) => {
+    const {upfront, monthly} = sumLines(componentLines);
+    const ids = new Set(componentLines.map(({id}) => id));
     const required = plan.bill.filter(({id}) => ids.has(id));
     const {machines, disks} = purchaseFor(plan, required);
     return [name, formatCost(upfront, currency), formatCost(monthly, currency), machines, disks];

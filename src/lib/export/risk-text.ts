@@ -1,4 +1,4 @@
-/** Formats the report of `headroom risk --format table`. */
+// Formats the report of `headroom risk --format table`.
 
 import type {Catalog} from "../catalog/tables.js";
 import {formatMessage} from "../model/messages.js";
@@ -15,8 +15,12 @@ const PERCENTILE_HEADINGS = ["PLAN", "P10", "P50", "P90"];
 
 type FormatValue = (value: number) => string;
 
-/** @param analyzed The result that the sensitivity analysis is about. */
-export function riskReport(risk: Risk, answer: OutcomeAnswer, analyzed: OutcomeWords, catalog: Catalog): string {
+/**
+ * Formats the simulated results, limit utilization and sensitivity analysis for a terminal.
+ *
+ * @param analyzed The name and unit of the result that the sensitivity analysis is about.
+ */
+export function riskReport(risk: Risk, sensitivity: OutcomeAnswer, analyzed: OutcomeWords, catalog: Catalog): string {
   const {draws, seed, parameters, tiers, managementClusters} = risk;
   return paragraphs(
     wrap(formatMessage(catalog, "drawn", {draws, seed: String(seed), figures: parameters.length})),
@@ -27,32 +31,32 @@ export function riskReport(risk: Risk, answer: OutcomeAnswer, analyzed: OutcomeW
       wrap(`Management clusters: ${listChances(managementClusters, formatNumber)}`)
     ),
     section("Limit utilization", limitsTable(risk)),
-    section(`Sensitivity analysis for ${lowerFirst(resultName(analyzed))}`, sensitivityTable(answer))
+    section(`Sensitivity analysis for ${lowerFirst(formatResultName(analyzed))}`, sensitivityTable(sensitivity))
   );
 }
 
-function resultName(words: OutcomeWords): string {
-  if (words.outcome === "month") return "Amortized monthly cost";
-  const unit = words.outcome.startsWith("limit/") ? "utilization" : unitBeside(words);
-  return unit ? `${words.name} (${unit})` : words.name;
+function formatResultName(outcomeLabel: OutcomeWords): string {
+  if (outcomeLabel.outcome === "month") return "Amortized monthly cost";
+  const unit = outcomeLabel.outcome.startsWith("limit/") ? "utilization" : unitBeside(outcomeLabel);
+  return unit ? `${outcomeLabel.name} (${unit})` : outcomeLabel.name;
 }
 
-function formatterOf(outcome: string): FormatValue {
+function getFormatter(outcome: string): FormatValue {
   if (outcome === "month") return formatUsd;
   return outcome.startsWith("limit/") ? formatPercent : formatNumber;
 }
 
-function percentileCells(planned: number, {p10, p50, p90}: Summary, format: FormatValue): string[] {
-  return [planned, p10, p50, p90].map((value) => (Number.isNaN(value) ? "–" : format(value)));
+function percentileCells(planValue: number, {p10, p50, p90}: Summary, format: FormatValue): string[] {
+  return [planValue, p10, p50, p90].map((value) => (Number.isNaN(value) ? "–" : format(value)));
 }
 
 function resultsTable({plan, results}: Risk): string {
-  const rows = resultWords.flatMap((words) => {
-    const {outcome} = words;
+  const rows = resultWords.flatMap((outcomeLabel) => {
+    const {outcome} = outcomeLabel;
     const summary = outcome === "managementClusters" ? undefined : results[outcome];
     if (!summary) return [];
-    const format: FormatValue = (value) => formatterOf(outcome)(Math.round(value));
-    return [[resultName(words), ...percentileCells(outcomeOf(outcome, plan), summary, format)]];
+    const format: FormatValue = (value) => getFormatter(outcome)(Math.round(value));
+    return [[formatResultName(outcomeLabel), ...percentileCells(outcomeOf(outcome, plan), summary, format)]];
   });
   return formatTable(["RESULT", ...PERCENTILE_HEADINGS], rows);
 }
@@ -81,7 +85,7 @@ function sensitivityTable({outcome, bars, correlations}: OutcomeAnswer): string 
     .map(({parameter, label, from, to, atFrom, atTo}) => [
       `${label}\nID: ${parameter}`,
       ...[from, to].map((value) => formatNumber(value)),
-      ...[atFrom, atTo].map(formatterOf(outcome)),
+      ...[atFrom, atTo].map(getFormatter(outcome)),
       (ranks.get(parameter) ?? 0).toFixed(2)
     ]);
   return formatTable(["PARAMETER", "LOW", "HIGH", "RESULT\nAT LOW", "RESULT\nAT HIGH", "RANK\nCORRELATION"], rows);

@@ -1,10 +1,11 @@
-/** Writes the plans behind the scale map as CSV, one row per fleet size. */
+// Exports the plans behind the scale map as CSV.
 
 import {sort} from "d3-array";
 import type {FleetSummary} from "../sweep/fleet-summary.js";
 import {type Currency, convertAmounts} from "../text/currency.js";
 import {type Cell, formatCsv, tierName} from "../text/format.js";
 
+/** Formats the scale map as CSV, with one row per fleet size and costs in the given currency. */
 export function scaleMapCsv(summaries: readonly FleetSummary[], currency: Currency): string {
   const columns: Readonly<Record<string, (summary: FleetSummary) => Cell>> = {
     Clusters: ({clusters}) => clusters,
@@ -22,6 +23,7 @@ export function scaleMapCsv(summaries: readonly FleetSummary[], currency: Curren
     [`Amortized monthly (${currency.code})`]: ({bom}) => bom?.amortized,
     Problem: ({problem}) => convertAmounts(problem, currency)
   };
+
   const cells = Object.entries(columns);
   const sorted = sort(summaries, (a, b) => a.clusters - b.clusters || a.machines - b.machines);
   const rows = sorted.map((summary) => Object.fromEntries(cells.map(([heading, cell]) => [heading, cell(summary)])));

@@ -1,4 +1,4 @@
-/** Formats the parts that several terminal reports share. */
+// Formats the sections and labels that several terminal reports share.
 
 import {buildBom} from "../bom/bom.js";
 import {sumLines} from "../bom/groups.js";
@@ -15,7 +15,7 @@ import {type Currency, convertAmounts, displayCurrency, formatMoney, USD} from "
 import {formatCount, formatNumber, formatUsd, upperFirst} from "../text/format.js";
 import {bulletList, formatTable, section, wrap} from "../text/terminal.js";
 
-/** A forecast, with its P90 budget in USD if that was simulated. */
+/** A terminal report takes a growth forecast together with its P90 budget in USD, if that was simulated. */
 export type Forecast = GrowthForecast & {readonly budget?: number | undefined};
 
 export const limitTypes: Readonly<Record<LimitClass, string>> = {hard: "hard", advice: "soft", policy: "policy"};
@@ -27,6 +27,7 @@ export function limitName({label, of}: {readonly label: string; readonly of?: st
   return of ? `${label} (${limitSubjectName(of)})` : label;
 }
 
+/** Formats a probability from 0 to 1 as a percentage with at most one decimal, such as "12.5%". */
 export function formatProbability(probability: number): string {
   return `${formatNumber(Number((100 * probability).toFixed(1)))}%`;
 }
@@ -36,6 +37,7 @@ export function currencyOf({growth}: GrowthForecast): Currency {
   return displayCurrency(growth.scenario);
 }
 
+/** Formats notices as a bullet list, with amounts converted to the currency and each code in brackets. */
 export function noticeList(
   notices: readonly {readonly code: string; readonly message: string}[],
   currency: Currency
@@ -50,6 +52,7 @@ export function forecastWarnings({warnings}: GrowthForecast): {code: string; mes
     .map(({code, date, message}) => ({code, message: `From ${dateText(date)}: ${message}`}));
 }
 
+/** Formats the "Action plan" section, a numbered list of the dated steps that growth requires. */
 export function actionPlan(forecast: GrowthForecast): string {
   const actions = scheduleActions(forecast, forecast.catalog);
   const markerWidth = `${actions.length}. `.length;
@@ -65,6 +68,7 @@ export function headlineCosts(money: Money): Readonly<Record<MoneyRow["id"], num
   return {start: money.atStart, month: money.eachMonth, amortized: money.amortizedMonthly, total: money.tco};
 }
 
+/** Formats the upfront, monthly, amortized and total cost as a table. Returns "" if the plan has no prices. */
 export function costTable(forecast: Forecast): string {
   const {money, budget, catalog} = forecast;
   if (!money) return "";
@@ -78,7 +82,7 @@ export function costTable(forecast: Forecast): string {
   return formatTable(["ITEM", "AMOUNT", "NOTES"], rows);
 }
 
-/** Formats the cash flow, and the totals that lead from all payments to the TCO. */
+/** Formats the yearly cash flow and the totals that reconcile it with the TCO. Returns "" if there are no prices. */
 export function paymentsByYear(forecast: GrowthForecast): string {
   if (!forecast.money) return "";
 
@@ -91,7 +95,7 @@ export function paymentsByYear(forecast: GrowthForecast): string {
   return section(`Payments by year${isConverted ? " (USD)" : ""}`, formatTable(headings, rows));
 }
 
-/** Returns the servers of a plan that buys them, and otherwise the totals of its BOM. */
+/** Describes a plan's hardware as a server count if it buys servers, and otherwise as vCPU, RAM and storage totals. */
 export function describeHardware(plan: Plan, servers = hardwareOf(plan).hosts?.plan): string {
   if (servers) return formatCount(servers, "servers");
 
@@ -116,13 +120,17 @@ export const CLOSEST_LIMITS_TITLE = "Limits you will reach first (if no capacity
 const MIN_CLOSEST_LIMITS = 5;
 
 /** Returns the first few limits that the fleet would reach, and all that it reaches within the planning horizon. */
-function closestLimits(rows: readonly RoomRow[]): RoomRow[] {
+function selectClosestLimits(rows: readonly RoomRow[]): RoomRow[] {
   return rows.filter(({runsOut}, index) => index < MIN_CLOSEST_LIMITS || runsOut);
 }
 
-/** @param endDate The ISO date at which the forecast ends, if known. */
+/**
+ * Formats a table of the limits that the fleet will reach first, with their current and forecast utilization.
+ *
+ * @param endDate The ISO date at which the forecast ends, if known.
+ */
 export function closestLimitsTable(rows: readonly RoomRow[], endDate?: string): string {
-  const cells = closestLimits(rows).map((row) => {
+  const cells = selectClosestLimits(rows).map((row) => {
     const {now, later, enough, until} = roomCells(row);
     return [row.name, now, later, enough, until];
   });
@@ -130,7 +138,7 @@ export function closestLimitsTable(rows: readonly RoomRow[], endDate?: string): 
   return formatTable(["RESOURCE", "USED TODAY", forecastHeading, "MAX. FLEET SIZE", "STATUS"], cells);
 }
 
-/** Explains how the usable amount of each of the closest limits is derived. */
+/** Formats a bullet list that explains how the usable amount of each of the closest limits is derived. */
 export function closestLimitsNotes(rows: readonly RoomRow[]): string {
-  return bulletList(closestLimits(rows).flatMap(({name, note}) => (note ? `${name}: ${note}` : [])));
+  return bulletList(selectClosestLimits(rows).flatMap(({name, note}) => (note ? `${name}: ${note}` : [])));
 }

@@ -8,7 +8,9 @@ import type {FileChange} from "./files.js";
 import type {ConfigNotice} from "./notices.js";
 
 function formatNotices(notices: readonly ConfigNotice[]): string {
-  return notices.map(({level, code, message}) => wrap(`${upperFirst(level)}: ${message} [${code}]`, "", "  ")).join("\n");
+  return notices
+    .map(({level, code, message}) => wrap(`${upperFirst(level)}: ${message} [${code}]`, "", "  "))
+    .join("\n");
 }
 
 /** Formats the report of `config --out`: a headline, a table of the files written to `directory`, and any notices. */
@@ -39,7 +41,13 @@ export function changesText(changes: readonly FileChange[], notices: readonly Co
 /** Formats the report of `config --check`: a summary, followed by a table of the invalid flags and settings. */
 export function checkedText(checked: CheckedText): string {
   const {findings, sentence} = checked;
-  const rows = findings.map(({line, name, problem, replacement, message}) => [String(line), name, problem, replacement, message]);
+  const rows = findings.map(({line, name, problem, replacement, message}) => [
+    String(line),
+    name,
+    problem,
+    replacement,
+    message
+  ]);
   return paragraphs(
     wrap(sentence),
     checkedLines(checked)
