@@ -1,3 +1,5 @@
+// Starts the CLI, and connects the commands in lib/cli to the file system and the standard streams.
+
 import {join, resolve} from "node:path";
 import {configTables, helpTemplate, library, priceBook, verifyTables} from "./data/tables.js";
 import {parseArguments} from "./lib/cli/arguments.js";
@@ -16,8 +18,8 @@ import {OutputError, writeOutput} from "./system/write-output.js";
 import {parquetBeside} from "./system/write-parquet.js";
 
 /**
- * Reads the arguments, runs the command and exits by the table of exit-codes.ts: with the answer on standard output, with
- * one line of what is wrong, or with the answer and one line of what the plan is and shall not be.
+ * Parses the arguments, runs the command and writes its output. If a check fails, it also prints one line to standard
+ * error and sets an exit code from exit-codes.ts.
  */
 async function main(args: readonly string[]): Promise<void> {
   const command = parseArguments(args, {isTerminal: process.stdout.isTTY});
@@ -25,11 +27,12 @@ async function main(args: readonly string[]): Promise<void> {
     const {helpText} = await import("./lib/cli/help.js");
     return writeOutput([helpText(helpTemplate(), command.words[0])]);
   }
+
   const tables = await library();
   const {catalog} = tables;
   const files: Files = {
-    read: (file, most) => readFile(readable(file), most),
-    table: (file, form) => readTableFile(readable(file), form),
+    read: (file, maxBytes) => readFile(resolveInputPath(file), maxBytes),
+    table: (file, form) => readTableFile(resolveInputPath(file), form),
     book: priceBook,
     priceList: async (cloud) => (await import("./system/price-lists.js")).priceLists[cloud],
     verify: () => verifyTables(catalog),
@@ -37,62 +40,68 @@ async function main(args: readonly string[]): Promise<void> {
       return tables.operations;
     },
     tables: () => configTables(tables),
-    folder: (directory) => readFolder(fromHere(directory)),
-    readIfPresent: (directory, path) => readFileIfPresent(fromHere(directory), path),
-    filesIn: (path) => fileNames(fromHere(path))?.map((name) => join(path, name)),
-    write: writeOut,
-    serve: async (place) => (await import("./system/serve-site.js")).serveSite(place),
+    folder: (directory) => readFolder(resolveUserPath(directory)),
+    readIfPresent: (directory, path) => readFileIfPresent(resolveUserPath(directory), path),
+    filesIn: (path) => fileNames(resolveUserPath(path))?.map((name) => join(path, name)),
+    write: writeConfigFiles,
+    serve: async (address) => (await import("./system/serve-site.js")).serveSite(address),
     lines: parallelLines,
     today: new Date().toISOString().slice(0, 10),
-    say: (sentence) => process.stderr.write(`headroom: ${sentence}\n`)
+    say: (message) => process.stderr.write(`headroom: ${message}\n`)
   };
-  const {output, over, stream, exitCode: code = exitCode("failed")} = await run(command, catalog, files);
+
+  const {output, over: failure, stream, exitCode: code = exitCode("failed")} = await run(command, catalog, files);
   await writeOutput([output]);
   if (stream) await writeStream(stream);
-  if (!over) return;
-  say(over);
+
+  if (!failure) return;
+  printError(failure);
   process.exitCode = code;
 }
 
-function writeOut(directory: string, files: readonly ConfigFile[], force: boolean): string | undefined {
+function writeConfigFiles(directory: string, files: readonly ConfigFile[], force: boolean): string | undefined {
   try {
-    return writeFiles(fromHere(directory), files, {force});
+    return writeFiles(resolveUserPath(directory), files, {force});
   } catch (error) {
     throw new Error(`--out ${directory}: ${fileFailure(error, "written")}`);
   }
 }
 
-/** Writes lines as they come, to standard output or to a file. */
+/** Writes lines to standard output or a file as they are produced, and then prints the stream's notes. */
 async function writeStream({lines, to, notes, failed}: Stream): Promise<void> {
-  await (to.out ? writeNamed(lines, to.out, to) : writeOutput(lines));
-  for (const note of notes()) say(note);
+  await (to.out ? writeToFile(lines, to.out, to) : writeOutput(lines));
+  for (const note of notes()) printError(note);
   if (failed?.()) process.exitCode = exitCode("nothingDone");
 }
 
-async function writeNamed(lines: Stream["lines"], file: string, {force = false, parquet}: Stream["to"]): Promise<void> {
+async function writeToFile(
+  lines: Stream["lines"],
+  file: string,
+  {force = false, parquet}: Stream["to"]
+): Promise<void> {
   try {
-    const writeParquet = parquet ? await parquetBeside(fromHere(file), {force}) : undefined;
-    await writeLines(fromHere(file), lines, {force});
+    const writeParquet = parquet ? await parquetBeside(resolveUserPath(file), {force}) : undefined;
+    await writeLines(resolveUserPath(file), lines, {force});
     await writeParquet?.();
   } catch (error) {
     throw new Error(`--out ${file}: ${fileFailure(error, "written")}`);
   }
 }
 
-/** Says something in one line, whatever a name in it holds. */
-function say(text: string): void {
+/** Prints a message to standard error as one line, even if a file name in it contains control characters. */
+function printError(text: string): void {
   process.stderr.write(`headroom: ${withoutControl(text.replaceAll("\n", "; "))}\n`);
 }
 
-/** A file to read, or standard input. */
-const readable = (file: string) => (file === INPUT ? file : fromHere(file));
+/** Resolves the path of an input file, but leaves "-" for standard input unchanged. */
+const resolveInputPath = (file: string) => (file === INPUT ? file : resolveUserPath(file));
 
-/** A path as the user means it: npm changes the directory. */
-function fromHere(path: string): string {
+/** Resolves a path against the directory that the user ran the command in, because npm changes the working directory. */
+function resolveUserPath(path: string): string {
   return resolve(process.env.INIT_CWD ?? "", path);
 }
 
 main(process.argv.slice(2)).catch((error: unknown) => {
-  say(errorMessage(error));
+  printError(errorMessage(error));
   process.exitCode = exitCode(error instanceof OutputError ? "nothingDone" : "badInput");
 });

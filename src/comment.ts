@@ -1,19 +1,18 @@
+// Posts a file as a comment on the current GitHub pull request or GitLab merge request, replacing its earlier comment.
+// Usage: node comment.js change.md [NAME]. Comments with different names do not replace each other.
+
 import {readFileSync} from "node:fs";
 
-/**
- * Writes a file as the comment of the pull request (GitHub) or merge request (GitLab) whose pipeline this is, in place
- * of the one it wrote before: `node comment.js change.md [NAME]`. Comments of different names stand side by side.
- */
-const MARK = `<!-- ${process.argv[3] ?? "headroom"} -->`;
-const MOST_COMMENTS = 100;
+/** This hidden marker identifies the comment to replace on a later run. */
+const MARKER = `<!-- ${process.argv[3] ?? "headroom"} -->`;
+const COMMENTS_PER_PAGE = 100;
 
-/** Where comments are, and how they are asked for. */
-interface Place {
-  readonly comments: string;
-  readonly commentOf: (id: number) => string;
+/** These are the API endpoints and credentials for the comments of one pull request or merge request. */
+interface CommentApi {
+  readonly listUrl: string;
+  readonly getCommentUrl: (id: number) => string;
   readonly headers: Readonly<Record<string, string>>;
-  /** How a comment is changed. */
-  readonly change: "PATCH" | "PUT";
+  readonly updateMethod: "PATCH" | "PUT";
 }
 
 interface Comment {
@@ -23,45 +22,53 @@ interface Comment {
 
 const file = process.argv[2];
 if (!file) throw new Error("Missing file argument. Usage: node comment.js FILE [NAME]");
-await write(placeOf(process.env), `${MARK}\n${readFileSync(file, "utf8")}`);
+await upsertComment(detectCommentApi(process.env), `${MARKER}\n${readFileSync(file, "utf8")}`);
 
-function placeOf(env: NodeJS.ProcessEnv): Place {
-  const of = (name: string) => {
+function detectCommentApi(env: NodeJS.ProcessEnv): CommentApi {
+  const requireEnv = (name: string) => {
     const value = env[name];
     if (!value)
       throw new Error(`${name} is not set. This script must run in a pull request or merge request pipeline.`);
     return value;
   };
+
   if (env.GITLAB_CI) {
-    const project = `${of("CI_API_V4_URL")}/projects/${of("CI_PROJECT_ID")}`;
-    const comments = `${project}/merge_requests/${of("CI_MERGE_REQUEST_IID")}/notes`;
-    const headers = {"PRIVATE-TOKEN": of("HEADROOM_TOKEN")};
-    return {comments, commentOf: (id) => `${comments}/${id}`, headers, change: "PUT"};
+    const project = `${requireEnv("CI_API_V4_URL")}/projects/${requireEnv("CI_PROJECT_ID")}`;
+    const comments = `${project}/merge_requests/${requireEnv("CI_MERGE_REQUEST_IID")}/notes`;
+    const headers = {"PRIVATE-TOKEN": requireEnv("HEADROOM_TOKEN")};
+    return {listUrl: comments, getCommentUrl: (id) => `${comments}/${id}`, headers, updateMethod: "PUT"};
   }
-  const issues = `${of("GITHUB_API_URL")}/repos/${of("GITHUB_REPOSITORY")}/issues`;
+
+  const issues = `${requireEnv("GITHUB_API_URL")}/repos/${requireEnv("GITHUB_REPOSITORY")}/issues`;
   return {
-    comments: `${issues}/${of("HEADROOM_PULL_REQUEST")}/comments`,
-    commentOf: (id) => `${issues}/comments/${id}`,
-    headers: {authorization: `Bearer ${of("HEADROOM_TOKEN")}`},
-    change: "PATCH"
+    listUrl: `${issues}/${requireEnv("HEADROOM_PULL_REQUEST")}/comments`,
+    getCommentUrl: (id) => `${issues}/comments/${id}`,
+    headers: {authorization: `Bearer ${requireEnv("HEADROOM_TOKEN")}`},
+    updateMethod: "PATCH"
   };
 }
 
-async function write({comments, commentOf, headers, change}: Place, body: string): Promise<void> {
-  const send = async (address: string, method: string, content?: object) => {
+async function upsertComment({listUrl, getCommentUrl, headers, updateMethod}: CommentApi, body: string): Promise<void> {
+  const send = async (url: string, method: string, content?: object) => {
     const init = {method, headers: {...headers, "content-type": "application/json"}};
-    const response = await fetch(address, content ? {...init, body: JSON.stringify(content)} : init);
-    if (!response.ok) throw new Error(`${method} ${address}: ${response.status} ${await response.text()}`);
+    const response = await fetch(url, content ? {...init, body: JSON.stringify(content)} : init);
+    if (!response.ok) throw new Error(`${method} ${url}: ${response.status} ${await response.text()}`);
     return response.json();
   };
-  const before = await lastOf(async (page) => send(`${comments}?per_page=${MOST_COMMENTS}&page=${page}`, "GET"));
-  if (before) await send(commentOf(before.id), change, {body});
-  else await send(comments, "POST", {body});
+
+  const previous = await findPreviousComment(async (page) =>
+    send(`${listUrl}?per_page=${COMMENTS_PER_PAGE}&page=${page}`, "GET")
+  );
+  if (previous) await send(getCommentUrl(previous.id), updateMethod, {body});
+  else await send(listUrl, "POST", {body});
 }
 
-/** The comment that was written before, on whichever page it is. */
-async function lastOf(read: (page: number) => Promise<readonly Comment[]>, page = 1): Promise<Comment | undefined> {
-  const comments = await read(page);
-  const found = comments.find(({body}) => body.startsWith(MARK));
-  return found ?? (comments.length < MOST_COMMENTS ? undefined : lastOf(read, page + 1));
+/** Searches every page for the comment from an earlier run. Returns undefined if there is none. */
+async function findPreviousComment(
+  readPage: (page: number) => Promise<readonly Comment[]>,
+  page = 1
+): Promise<Comment | undefined> {
+  const comments = await readPage(page);
+  const found = comments.find(({body}) => body.startsWith(MARKER));
+  return found ?? (comments.length < COMMENTS_PER_PAGE ? undefined : findPreviousComment(readPage, page + 1));
 }

@@ -1,3 +1,5 @@
+// Defines the public API of the Headroom package, which plans a fleet with the built-in tables and price books.
+
 import {books, catalog} from "./data/embedded-tables.js";
 import type {Catalog} from "./lib/catalog/tables.js";
 import {type PlanFile, planFile, planFileText} from "./lib/export/plan.js";
@@ -58,8 +60,8 @@ export interface PlanRisk {
  * cost.month.plan; // The amortized monthly cost in USD.
  */
 export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): PlanFile {
-  const {input, priced} = checked(scenario);
-  rejectWithoutDay(input, options.today);
+  const {input, priced} = prepareScenario(scenario);
+  validateToday(input, options.today);
   return planFile(planFleet(input, priced), priced, undefined, options.today);
 }
 
@@ -74,8 +76,8 @@ export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): P
  * planJson({clusters: 300, to: 500, by: "2028-12-01"}, {today: "2027-01-15"});
  */
 export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}): string {
-  const {input, priced} = checked(scenario);
-  rejectWithoutDay(input, options.today);
+  const {input, priced} = prepareScenario(scenario);
+  validateToday(input, options.today);
   const planned = planFleet(input, priced);
   return planFileText(planned, priced, costInterval(planned, priced), options.today);
 }
@@ -91,7 +93,7 @@ export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}
  * const {value, formula, terms} = explain({clusters: 300}, "bill.mc1-control-plane.vcpu.plan");
  */
 export function explain(scenario: ScenarioInput, path: string): Explanation {
-  const {input, priced} = checked(scenario);
+  const {input, priced} = prepareScenario(scenario);
   return explainWithFailure(planFleet(input, priced), priced, path);
 }
 
@@ -107,12 +109,12 @@ export function explain(scenario: ScenarioInput, path: string): Explanation {
  * limits[0].over; // The probability that the closest limit is exceeded.
  */
 export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRisk {
-  const {input, priced} = checked(scenario);
+  const {input, priced} = prepareScenario(scenario);
   const {draws, seed, results, limits, managementClusters} = riskOf(input, priced, {...certainAsData, ...options}).risk;
   return {draws, seed, results, limits, managementClusters};
 }
 
-function rejectWithoutDay(input: ScenarioInput, today: string | undefined): void {
+function validateToday(input: ScenarioInput, today: string | undefined): void {
   const field = grownBy(input);
   if (today === undefined && field)
     throw new Error(`options.today is required if ${field} is set. Use a date such as 2027-01-31.`);
@@ -120,8 +122,8 @@ function rejectWithoutDay(input: ScenarioInput, today: string | undefined): void
     throw new Error(`options.today must be a date such as 2027-01-31, got ${JSON.stringify(today)}`);
 }
 
-/** A scenario whose fields are right, with the tables and the price book it names. */
-function checked(scenario: ScenarioInput): {readonly input: ScenarioInput; readonly priced: Catalog} {
+/** Validates a scenario, and returns it with the catalog and the price book that it uses. */
+function prepareScenario(scenario: ScenarioInput): {readonly input: ScenarioInput; readonly priced: Catalog} {
   const input = checkScenario(scenario);
   return {input, priced: {...catalog, prices: books[bookOfScenario(input)]}};
 }

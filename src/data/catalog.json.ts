@@ -1,3 +1,5 @@
+// Writes the model's validated tables as JSON. Every page loads this file.
+
 import {library} from "./tables.js";
 
 const {catalog} = await library();

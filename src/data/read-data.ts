@@ -1,16 +1,18 @@
+// Reads and lists the files in data/. The site's loaders, the CLI and the tests all use this module.
+
 import {readdirSync, readFileSync} from "node:fs";
 
-/** By a name, since Vite makes an address of a browser from the usual `new URL(…, import.meta.url)`. */
-const here = import.meta.url;
+/** This must be a variable, because Vite rewrites a literal `new URL(…, import.meta.url)` to a browser URL. */
+const moduleUrl = import.meta.url;
 
-/** Returns the text of a file below data/; loaders, command line and tests all read through here. */
+/** Returns the text of a file, given its path relative to data/. */
 export function readData(path: string): string {
-  return readFileSync(new URL(`../../data/${path}`, here), "utf8");
+  return readFileSync(new URL(`../../data/${path}`, moduleUrl), "utf8");
 }
 
-/** The files below a folder of data/, by their paths there; what editors leave beside them is left out. */
+/** Lists the shell, Markdown and YAML files below a directory of data/, as sorted paths relative to that directory. */
 export function listData(folder: string): string[] {
-  const paths = readdirSync(new URL(`../../data/${folder}`, here), {recursive: true, encoding: "utf8"});
+  const paths = readdirSync(new URL(`../../data/${folder}`, moduleUrl), {recursive: true, encoding: "utf8"});
   return paths
     .map((path) => path.replaceAll("\\", "/"))
     .filter((path) => /\.(sh|md|yaml)$/.test(path))

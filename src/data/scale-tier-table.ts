@@ -1,4 +1,4 @@
-/** Plans the example fleet of each scale tier by both sizing methods, for the table on the Scale map page. */
+// Plans the example fleet of each scale tier by both sizing methods, for the table on the Scale map page.
 
 import * as aq from "arquero";
 import {z} from "zod";
@@ -16,7 +16,7 @@ const rowSchema = z.strictObject({
   tier: z.enum(tierIds),
   method: z.enum(methods),
   managementClusters: z.int().positive(),
-  /** Why the plan exceeds a limit; "" if it does not. */
+  /** This says why the plan exceeds a limit, or is "" if it does not. */
   problem: z.string(),
   etcdIops: z.int().positive(),
   etcdLatencyMs: z.number().positive(),
@@ -31,13 +31,16 @@ const rowSchema = z.strictObject({
   amortized: z.number().positive()
 });
 
+/** A row gives the hardware and cost of one scale tier's example fleet under one sizing method. */
 export type ScaleTierRow = z.infer<typeof rowSchema>;
 
 type Line = Record<"quantity" | "vcpu" | "memoryGiB" | "diskGiB" | "objectTB", number>;
 
 /**
- * @param catalog the tables with the on-premises price book
- * @throws ZodError if a figure is missing or implausible, which fails the build
+ * Plans the example fleet of every scale tier with both sizing methods, and returns a row for each plan.
+ *
+ * @param catalog The tables with the on-premises price book.
+ * @throws ZodError if a value is missing or implausible, which fails the build.
  */
 export function buildScaleTierTable(catalog: Catalog): ScaleTierRow[] {
   const plans = scaleTierPresets.flatMap(({id, input}) =>
@@ -58,11 +61,13 @@ export function buildScaleTierTable(catalog: Catalog): ScaleTierRow[] {
       objectTB: (d: Line) => aq.op.round(10 * aq.op.sum(d.objectTB)) / 10
     });
 
-  const designs = aq.from(plans.map(({tier, method, planned}) => ({tier, method, ...designOf(planned, catalog)})));
+  const designs = aq.from(
+    plans.map(({tier, method, planned}) => ({tier, method, ...summarizeDesign(planned, catalog)}))
+  );
   return z.array(rowSchema).length(plans.length).parse(designs.join(hardware).objects());
 }
 
-function designOf(planned: Plan, catalog: Catalog): Partial<Record<keyof ScaleTierRow, unknown>> {
+function summarizeDesign(planned: Plan, catalog: Catalog): Partial<Record<keyof ScaleTierRow, unknown>> {
   const {management, targets, cost} = planned;
   return {
     managementClusters: management.clusters,

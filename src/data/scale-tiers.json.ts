@@ -1,3 +1,5 @@
+// Writes the scale tier table as JSON for the Scale map page.
+
 import {buildScaleTierTable} from "./scale-tier-table.js";
 import {library, priceBook} from "./tables.js";
 

@@ -1,3 +1,5 @@
+// Builds the Zod schema and the published JSON Schema of a scenario file from the table of settings.
+
 import {z} from "zod";
 import {type Field, specialValueOf} from "../lib/scenario/field-kinds.js";
 import {type FieldKey, fieldKeys, fields, type ScenarioInput} from "../lib/scenario/fields.js";
@@ -7,13 +9,13 @@ import {checkField, classCounts, controlPlanes, expectation} from "../lib/scenar
 import {problemText, scenarioProblem} from "../lib/scenario/scenario.js";
 import {MOST_NAME} from "../lib/text/parse.js";
 
-const region = z.strictObject({
+const regionSchema = z.strictObject({
   name: z.string().min(1).max(MOST_NAME).describe("Region name. It must not contain , : or @"),
   share: z.number().gt(0).max(1).describe("Fraction of the fleet in this region. All shares must add up to 1"),
   priceRegion: z.string().optional().describe("Price book region, such as us-east-1")
 });
 
-const clusterClass = z.strictObject({
+const clusterProfileSchema = z.strictObject({
   name: z.string().min(1).max(MOST_NAME).describe("Cluster profile name. It must not contain , or :"),
   clusters: z.int().min(1).max(classCounts.clusters),
   controlPlaneMachines: z.literal(controlPlanes).describe("Control plane machines per cluster"),
@@ -21,7 +23,7 @@ const clusterClass = z.strictObject({
   machineDeployments: z.int().min(0).max(classCounts.machineDeployments).describe("MachineDeployments per cluster")
 });
 
-const environment = z.strictObject({
+const environmentSchema = z.strictObject({
   name: z.string().min(1).max(MOST_NAME).describe("Environment name. It must not contain , ; : @ / = or +"),
   share: z
     .number()
@@ -48,16 +50,16 @@ const environment = z.strictObject({
   sharesWith: z.string().optional().describe("Another environment whose management clusters this environment shares")
 });
 
-const milestone = z.strictObject({
+const milestoneSchema = z.strictObject({
   date: z.string().describe("A date such as 2027-01-31. It must be later than the previous milestone"),
   clusters: z.int().min(1).max(fields.clusters.max),
   machines: z.int().min(1).max(fields.machines.max).optional()
 });
 
-/** A shape for JSON Schema, and the field table's own check for everything a shape cannot say. */
+/** Returns the schema of one setting: its JSON type, refined by the validation that JSON Schema cannot express. */
 function fieldSchema(key: FieldKey): z.ZodType {
   const field: Field = fields[key];
-  return shape(field)
+  return buildTypeSchema(field)
     .superRefine((value, context) => {
       const checked = checkField(field, value);
       if ("problem" in checked) context.addIssue({code: "custom", message: checked.problem});
@@ -65,7 +67,7 @@ function fieldSchema(key: FieldKey): z.ZodType {
     .describe(field.unit ? `${field.help} Unit: ${field.unit}.` : field.help);
 }
 
-function shape(field: Field): z.ZodType {
+function buildTypeSchema(field: Field): z.ZodType {
   const error = expectation(field);
   switch (field.type) {
     case "text":
@@ -77,36 +79,36 @@ function shape(field: Field): z.ZodType {
     case "switch":
       return z.boolean({error});
     case "classes":
-      return z.array(clusterClass, {error}).max(field.most);
+      return z.array(clusterProfileSchema, {error}).max(field.most);
     case "environments":
-      return z.array(environment, {error}).max(field.most);
+      return z.array(environmentSchema, {error}).max(field.most);
     case "milestones":
-      return z.array(milestone, {error}).max(field.most);
+      return z.array(milestoneSchema, {error}).max(field.most);
     case "amounts":
       return z.record(z.string(), z.number({error}).min(field.min, {error}).max(field.max, {error}), {error});
     case "names":
       return z.array(z.string(), {error}).max(field.most);
     case "regions":
-      return z.array(region, {error}).min(1).max(field.most);
+      return z.array(regionSchema, {error}).min(1).max(field.most);
     case "number": {
       const number = (field.whole ? z.int({error}) : z.number({error})).min(field.min, {error}).max(field.max, {error});
-      const word = specialValueOf(field);
-      if (field.among) return z.literal([...(word ? [word] : []), ...field.among], {error});
-      return word ? z.union([z.literal(word), number], {error}) : number;
+      const specialValue = specialValueOf(field);
+      if (field.among) return z.literal([...(specialValue ? [specialValue] : []), ...field.among], {error});
+      return specialValue ? z.union([z.literal(specialValue), number], {error}) : number;
     }
   }
 }
 
-const shapes = Object.fromEntries(fieldKeys.map((key) => [key, fieldSchema(key)]));
-const inputRegion = region.extend({share: region.shape.share.optional()});
+const fieldSchemas = Object.fromEntries(fieldKeys.map((key) => [key, fieldSchema(key)]));
+const inputRegionSchema = regionSchema.extend({share: regionSchema.shape.share.optional()});
 
-/** A scenario as a file holds it: every field may be missing. */
+/** This schema validates a scenario file, in which every setting is optional. */
 export const scenarioFileSchema = z
   .strictObject({
     schema: z.literal(scenarioSchemaId),
     version: z.int().min(1).max(VERSION).describe("Version of the defaults that apply to omitted fields"),
-    ...shapes,
-    regions: z.array(inputRegion).min(1).max(fields.regions.most)
+    ...fieldSchemas,
+    regions: z.array(inputRegionSchema).min(1).max(fields.regions.most)
   })
   .partial()
   .superRefine((input, context) => {
@@ -115,5 +117,6 @@ export const scenarioFileSchema = z
   })
   .describe("A Headroom scenario. Omitted fields use their defaults.");
 
-export const scenarioJsonSchema = () =>
+/** Returns the published JSON Schema of a scenario file as formatted text. */
+export const scenarioJsonSchema = (): string =>
   `${JSON.stringify({$id: scenarioSchemaId, title: scenarioSchemaId, ...z.toJSONSchema(scenarioFileSchema)}, null, 2)}\n`;

@@ -1,3 +1,5 @@
+// Writes the search index as JSON for the site.
+
 import {searchIndex} from "./search-index.js";
 import {library} from "./tables.js";
 

@@ -1,3 +1,5 @@
+// Writes the audit of the guide's stated totals as JSON for the site.
+
 import {auditTotals} from "../lib/catalog/stated-totals.js";
 import {library} from "./tables.js";
 

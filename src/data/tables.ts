@@ -1,28 +1,29 @@
+// Loads and validates the tables in data/ for the site's loaders and the CLI. The compiled CLI uses compiled-tables.ts
+// instead, which must export the same names.
+
 import {type Library, loadCatalog, loadConfigTables} from "../lib/catalog/load.js";
-import type {PriceBookId} from "../lib/catalog/price-books.js";
+import type {PriceBook, PriceBookId} from "../lib/catalog/price-books.js";
 import {loadPriceBook} from "../lib/catalog/price-tables.js";
-import type {Catalog} from "../lib/catalog/tables.js";
-import {loadVerify} from "../lib/operations/health-check/tables.js";
+import type {Catalog, ConfigTables} from "../lib/catalog/tables.js";
+import {loadVerify, type VerifyTables} from "../lib/operations/health-check/tables.js";
 import {listData, readData} from "./read-data.js";
 
-let read: Promise<Library> | undefined;
+let cachedTables: Promise<Library> | undefined;
 
-/**
- * The tables of data/, read and checked once, for loaders and the command line. Compiled, the latter reads them from
- * compiled-tables.ts instead.
- */
+/** Loads and validates the catalog, reference and operations tables. Later calls return the cached result. */
 export function library(): Promise<Library> {
-  read ??= loadCatalog(readData);
-  return read;
+  cachedTables ??= loadCatalog(readData);
+  return cachedTables;
 }
 
-/** A price book of Headroom. */
-export const priceBook = (id: PriceBookId) => loadPriceBook(id, readData);
+/** Loads and validates a built-in price book. */
+export const priceBook = (id: PriceBookId): Promise<PriceBook> => loadPriceBook(id, readData);
 
-/** What a real cluster is measured with. */
-export const verifyTables = (catalog: Catalog) => loadVerify(readData, catalog);
+/** Loads the queries, scripts and messages with which the health check measures a running cluster. */
+export const verifyTables = (catalog: Catalog): VerifyTables => loadVerify(readData, catalog);
 
-/** The catalogue of flags. */
-export const configTables = (library: Library) => loadConfigTables(readData, listData, library);
+/** Loads the component flags and templates from which configuration is generated. */
+export const configTables = (library: Library): ConfigTables => loadConfigTables(readData, listData, library);
 
-export const helpTemplate = () => readData("text/help.txt");
+/** Reads the template of the CLI's help text. */
+export const helpTemplate = (): string => readData("text/help.txt");

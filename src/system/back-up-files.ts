@@ -4,6 +4,7 @@ import {copyFileSync, lstatSync, mkdirSync, readdirSync, readFileSync, writeFile
 import {dirname, join} from "node:path";
 import type {ConfigFile} from "../lib/operations/config/config-file.js";
 
+/** Backups are stored in this subdirectory of the output directory. */
 export const BACKUPS = ".headroom-backups";
 
 /**

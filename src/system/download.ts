@@ -1,21 +1,26 @@
+// Downloads JSON or line-based text over HTTP, with an idle timeout and retries.
+
 import {errorMessage} from "../lib/text/parse.js";
 
+/** These options control the timeout, retries and progress messages of a download. */
 export interface DownloadOptions {
-  /** How long a server may say nothing, in ms. */
+  /** The request fails if the server sends no data for this many milliseconds. */
   readonly idleMs?: number;
-  /** How often a request is made again after a failure that may pass, and how long the first pause is, in ms. */
+  /** A request is retried this many times after a transient failure. */
   readonly retries?: number;
+  /** The first retry waits this many milliseconds, and each later retry waits twice as long. */
   readonly pauseMs?: number;
   readonly headers?: Readonly<Record<string, string>>;
-  readonly say: (sentence: string) => void;
+  /** Reports progress and retries to the user. */
+  readonly say: (message: string) => void;
 }
 
 const defaults = {idleMs: 30_000, retries: 4, pauseMs: 1_000, headers: {}} as const;
 
-const MOST_PAUSE_MS = 60_000;
+const MAX_PAUSE_MS = 60_000;
 
-/** A failure that may pass, such as a server that is busy; `pauseMs` is how long it asks to wait. */
-class PassingError extends Error {
+/** A transient failure, such as a busy server, is retried. `pauseMs` is the delay that the server requested. */
+class TransientError extends Error {
   constructor(
     message: string,
     readonly pauseMs?: number
@@ -24,99 +29,105 @@ class PassingError extends Error {
   }
 }
 
-/** @throws Error with one line that names the address and what it answered */
+/**
+ * Downloads and parses a JSON document, retrying after transient failures.
+ *
+ * @throws Error with a one-line message that names the URL and the failure.
+ */
 export async function readJson(url: URL, options: DownloadOptions): Promise<unknown> {
-  return again(url, options, async () => {
+  return withRetries(url, options, async () => {
     let text = "";
-    for await (const part of texts(url, options)) text += part;
-    if (!text.trim()) throw new PassingError("returned an empty response");
+    for await (const chunk of streamText(url, options)) text += chunk;
+    if (!text.trim()) throw new TransientError("returned an empty response");
     try {
       return JSON.parse(text) as unknown;
     } catch {
-      throw new PassingError(`returned invalid JSON: ${JSON.stringify(text.slice(0, 60))}`);
+      throw new TransientError(`returned invalid JSON: ${JSON.stringify(text.slice(0, 60))}`);
     }
   });
 }
 
 /**
- * Reads a text line by line as it comes, so that its length takes no memory, and gives what `collect` makes of it. A text
- * that breaks off is read again from the start.
+ * Streams a text to `collect` line by line, so that it is never held in memory, and returns what `collect` returns.
+ * An interrupted download restarts from the beginning.
  *
- * @throws Error with one line that names the address and what it answered
+ * @throws Error with a one-line message that names the URL and the failure.
  */
 export async function readLines<T>(
   url: URL,
   options: DownloadOptions,
   collect: (lines: AsyncIterable<string>) => Promise<T>
 ): Promise<T> {
-  return again(url, options, () => collect(linesOf(texts(url, options))));
+  return withRetries(url, options, () => collect(splitLines(streamText(url, options))));
 }
 
-async function* linesOf(parts: AsyncIterable<string>): AsyncGenerator<string> {
+async function* splitLines(chunks: AsyncIterable<string>): AsyncGenerator<string> {
   let rest = "";
-  for await (const part of parts) {
-    const lines = (rest + part).split("\n");
+  for await (const chunk of chunks) {
+    const lines = (rest + chunk).split("\n");
     rest = lines.pop() ?? "";
     yield* lines;
   }
   if (rest) yield rest;
 }
 
-async function again<T>(url: URL, options: DownloadOptions, attempt: () => Promise<T>): Promise<T> {
+async function withRetries<T>(url: URL, options: DownloadOptions, attempt: () => Promise<T>): Promise<T> {
   const {retries, pauseMs} = {...defaults, ...options};
-  for (let made = 0; ; made++) {
+  for (let retryCount = 0; ; retryCount++) {
     try {
       return await attempt();
     } catch (error) {
       const problem = `${url.origin}${url.pathname} ${errorMessage(error)}`;
-      if (!(error instanceof PassingError)) throw new Error(problem);
-      if (made >= retries) throw new Error(`${problem} (${made + 1} attempts)`);
-      const pause = Math.min(MOST_PAUSE_MS, error.pauseMs ?? pauseMs * 2 ** made);
+      if (!(error instanceof TransientError)) throw new Error(problem);
+      if (retryCount >= retries) throw new Error(`${problem} (${retryCount + 1} attempts)`);
+      const pause = Math.min(MAX_PAUSE_MS, error.pauseMs ?? pauseMs * 2 ** retryCount);
       options.say(`${problem}; retrying in ${Number((pause / 1_000).toPrecision(2))} s`);
       await new Promise((resolve) => setTimeout(resolve, pause));
     }
   }
 }
 
-/** The text of an address as it comes; it fails where nothing comes for a while, or less than was announced. */
-async function* texts(url: URL, options: DownloadOptions): AsyncGenerator<string> {
+/** Yields the response text in chunks. It fails if the server stalls or sends less than the announced length. */
+async function* streamText(url: URL, options: DownloadOptions): AsyncGenerator<string> {
   const {idleMs, headers} = {...defaults, ...options};
-  const stop = new AbortController();
-  let timer = setTimeout(() => stop.abort(), idleMs);
-  const heard = () => {
+  const controller = new AbortController();
+  let timer = setTimeout(() => controller.abort(), idleMs);
+  const resetTimer = () => {
     clearTimeout(timer);
-    timer = setTimeout(() => stop.abort(), idleMs);
+    timer = setTimeout(() => controller.abort(), idleMs);
   };
+
   try {
-    // a key goes to no other address than the one that was named
+    // Do not follow redirects with custom headers, which could leak an API key to another host.
     const redirect = Object.keys(headers).length ? "error" : "follow";
-    const response = await fetch(url, {headers, redirect, signal: stop.signal});
-    refuse(response);
+    const response = await fetch(url, {headers, redirect, signal: controller.signal});
+    rejectHttpError(response);
+
     const decoder = new TextDecoder();
     for await (const bytes of response.body ?? []) {
-      heard();
+      resetTimer();
       yield decoder.decode(bytes, {stream: true});
     }
     yield decoder.decode();
   } catch (error) {
-    if (stop.signal.aborted) throw new PassingError(`timed out after ${idleMs / 1_000} s without data`);
-    throw error instanceof TypeError ? new PassingError(`cannot be read: ${causeOf(error)}`) : error;
+    if (controller.signal.aborted) throw new TransientError(`timed out after ${idleMs / 1_000} s without data`);
+    throw error instanceof TypeError ? new TransientError(`cannot be read: ${describeCause(error)}`) : error;
   } finally {
     clearTimeout(timer);
-    stop.abort();
+    controller.abort();
   }
 }
 
-/** Answers that say no, and those of a server that is busy or broken. */
-function refuse({ok, status, headers}: Response): void {
+/** Throws if the response is an HTTP error. Status 429 and server errors count as transient. */
+function rejectHttpError({ok, status, headers}: Response): void {
   if (ok) return;
-  const said = `returned HTTP ${status}`;
-  if (status !== 429 && status < 500) throw new Error(said);
+  const problem = `returned HTTP ${status}`;
+  if (status !== 429 && status < 500) throw new Error(problem);
   const seconds = Number(headers.get("retry-after"));
-  throw new PassingError(said, seconds > 0 ? seconds * 1_000 : undefined);
+  throw new TransientError(problem, seconds > 0 ? seconds * 1_000 : undefined);
 }
 
-/** fetch says "fetch failed", and why in its cause. */
-function causeOf({message, cause}: Error): string {
+/** Returns the underlying reason for a fetch error, whose own message is only "fetch failed". */
+function describeCause({message, cause}: Error): string {
   return cause instanceof Error && cause.message ? cause.message : message;
 }

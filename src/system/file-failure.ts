@@ -1,5 +1,6 @@
-/** What the system says of a file, as a person would. */
-const reasons: Readonly<Record<string, string>> = {
+// Turns file system errors into readable messages.
+
+const reasonsByCode: Readonly<Record<string, string>> = {
   EACCES: "permission denied",
   EPERM: "permission denied",
   EISDIR: "it is a directory, not a file",
@@ -12,22 +13,22 @@ const reasons: Readonly<Record<string, string>> = {
   ELOOP: "its symbolic links form a loop",
   EMFILE: "too many files are open"
 };
-const missing = {
+const notFoundReasons = {
   read: "it does not exist",
   written: "its directory does not exist or does not allow new files"
 } as const;
 
 /**
- * Why a file or directory could not be read or written, to stand after the name that the user typed: the system's own
- * text has another one, such as that of a file which is not whole yet. Errors of ours keep their words.
+ * Describes why a file or directory could not be read or written, for use after the path that the user typed. The
+ * system's message is not used because it can name another path, such as a temporary file. Other errors keep their text.
  */
-export function fileFailure(error: unknown, done: keyof typeof missing): string {
+export function fileFailure(error: unknown, action: keyof typeof notFoundReasons): string {
   if (!(error instanceof Error)) return String(error);
   const {code = "", syscall, message} = error as NodeJS.ErrnoException;
   if (syscall === undefined) return message;
-  const reason = code === "ENOENT" ? missing[done] : reasons[code];
-  return `cannot be ${done}: ${reason ?? systemText(message)}`;
+  const reason = code === "ENOENT" ? notFoundReasons[action] : reasonsByCode[code];
+  return `cannot be ${action}: ${reason ?? stripErrorCode(message)}`;
 }
 
-/** "EIO: i/o error, read" without its code and call. */
-const systemText = (message: string) => message.replace(/^[A-Z\d]+: /, "").replace(/, \w+(?: '.*)?$/s, "");
+/** Removes the code and system call from a message, so that "EIO: i/o error, read" becomes "i/o error". */
+const stripErrorCode = (message: string) => message.replace(/^[A-Z\d]+: /, "").replace(/, \w+(?: '.*)?$/s, "");

@@ -1,57 +1,63 @@
+// Runs a large sweep on worker threads, and returns its rows in the same order as a single thread would.
+
 import {once} from "node:events";
 import {existsSync} from "node:fs";
 import {availableParallelism} from "node:os";
 import {fileURLToPath} from "node:url";
 import {MessageChannel, Worker} from "node:worker_threads";
-import type {PlanLines} from "../lib/cli/files.js";
+import type {SweepOutput} from "../lib/cli/files.js";
 import {gridSize} from "../lib/sweep/grid.js";
 import {type Shard, type Sweep, type SweepFormat, sweepLines} from "../lib/sweep/rows.js";
 import type {Asked, Portion} from "./sweep-worker.js";
 
-/** So many rows are planned at a time: a worker is asked seldom, and none waits long for the last one. */
-const ROWS = 500;
-/** Fewer rows than this are planned before workers have started. */
-const FEW_ROWS = 4_000;
-/** Portions that each worker has before it, so that it never waits for those before its own to be written. */
-const AHEAD = 4;
+/** A batch of this size keeps messages infrequent, without leaving workers idle for long at the end. */
+const ROWS_PER_BATCH = 500;
+/** A sweep with fewer rows finishes on one thread before the workers could start. */
+const MIN_PARALLEL_ROWS = 4_000;
+/** Each worker has this many batches queued, so that it stays busy while earlier batches are being written. */
+const QUEUED_BATCHES_PER_WORKER = 4;
 
-/** There is none where the command line runs from its sources. */
-const file = fileURLToPath(new URL("sweep-worker.js", import.meta.url));
+/** The compiled worker script does not exist when the CLI runs from source. */
+const workerScript = fileURLToPath(new URL("sweep-worker.js", import.meta.url));
 
 /**
- * The lines of a sweep, in the same order and to the same byte on all cores as on one. One part of several is planned on
- * one core: whoever divides a sweep runs the parts side by side.
+ * Plans a sweep on all cores. The output is identical to that of a single thread. A sharded sweep uses only one core,
+ * because its shards are expected to run in parallel already.
  */
-export function parallelLines(sweep: Sweep, format: SweepFormat): ReturnType<PlanLines> {
+export function parallelLines(sweep: Sweep, format: SweepFormat): SweepOutput {
   const size = gridSize(sweep.grid);
   const cores = availableParallelism();
-  if (sweep.shard.of > 1 || size < FEW_ROWS || cores < 2 || !existsSync(file)) return sweepLines(sweep, format);
-  let [rows, errors] = [0, 0];
+  if (sweep.shard.of > 1 || size < MIN_PARALLEL_ROWS || cores < 2 || !existsSync(workerScript))
+    return sweepLines(sweep, format);
+
+  let rows = 0;
+  let errors = 0;
   async function* lines() {
-    for await (const portion of portions({sweep, format}, Math.ceil(size / ROWS), cores)) {
-      rows += portion.rows;
-      errors += portion.errors;
-      yield portion.text;
+    for await (const batch of runBatches({sweep, format}, Math.ceil(size / ROWS_PER_BATCH), cores)) {
+      rows += batch.rows;
+      errors += batch.errors;
+      yield batch.text;
     }
   }
   return {lines: lines(), rows: () => rows, errors: () => errors};
 }
 
-/** All portions in their order, each from the worker whose turn it is. */
-async function* portions(workerData: object, count: number, cores: number): AsyncGenerator<Portion> {
+/** Distributes the batches to the workers in round-robin order, and yields the results in sequence. */
+async function* runBatches(workerData: object, count: number, cores: number): AsyncGenerator<Portion> {
   const workers = Array.from({length: cores}, () => startWorker(workerData));
-  const asked: Promise<Portion>[] = [];
+  const pending: Promise<Portion>[] = [];
   let next = 0;
-  const ask = () => {
+  const requestNext = () => {
     const worker = workers[next % cores];
     next++;
-    if (worker) asked.push(worker.ask({index: next, of: count}));
+    if (worker) pending.push(worker.runBatch({index: next, of: count}));
   };
+
   try {
-    while (next < Math.min(count, cores * AHEAD)) ask();
-    for (let portion = asked.shift(); portion; portion = asked.shift()) {
-      yield await portion;
-      if (next < count) ask();
+    while (next < Math.min(count, cores * QUEUED_BATCHES_PER_WORKER)) requestNext();
+    for (let batch = pending.shift(); batch; batch = pending.shift()) {
+      yield await batch;
+      if (next < count) requestNext();
     }
   } finally {
     await Promise.all(workers.map(({end}) => end()));
@@ -59,16 +65,17 @@ async function* portions(workerData: object, count: number, cores: number): Asyn
 }
 
 function startWorker(workerData: object) {
-  const worker = new Worker(file, {workerData});
-  const broken = once(worker, "error").then(([error]) => Promise.reject(error));
-  broken.catch(() => {}); // whoever waits for a portion is told
+  const worker = new Worker(workerScript, {workerData});
+  const failure = once(worker, "error").then(([error]) => Promise.reject(error));
+  // Avoid an unhandled rejection. The error reaches whoever awaits a batch.
+  failure.catch(() => {});
   return {
-    ask: async (shard: Shard): Promise<Portion> => {
+    runBatch: async (shard: Shard): Promise<Portion> => {
       const {port1, port2} = new MessageChannel();
       worker.postMessage({shard, port: port2} satisfies Asked, [port2]);
-      const [portion] = await Promise.race([once(port1, "message"), broken]);
+      const [batch] = await Promise.race([once(port1, "message"), failure]);
       port1.close();
-      return portion;
+      return batch;
     },
     end: () => worker.terminate()
   };

@@ -1,3 +1,5 @@
+// Reads the files that the user names, including standard input and gzip files, up to a size limit.
+
 import {closeSync, fstatSync, openSync, readSync} from "node:fs";
 import {gunzipSync} from "node:zlib";
 import type {FileTable} from "../lib/text/files.js";
@@ -7,96 +9,98 @@ import {fileTable} from "../lib/text/table-file.js";
 import type {TableForm} from "../lib/text/tables.js";
 import {fileFailure} from "./file-failure.js";
 
-/** What a read is put into first: a pipe gives little at a time, which must not keep a large buffer. */
-const part = Buffer.allocUnsafe(1_000_000);
+/** All reads share this buffer. A pipe returns small chunks, which are copied so that none retains a large buffer. */
+const readBuffer = Buffer.allocUnsafe(1_000_000);
 
 /**
- * The text of a file that the user names, unpacked where it is compressed. A file that is too large is not read; of a
- * pipe or a device, which have no size, no more is read than may be.
+ * Reads a text file, or standard input for "-", and decompresses it if necessary. A file over the size limit is rejected
+ * without being read. A pipe or device has no known size, so it is read only until it exceeds the limit.
  *
- * @throws Error with one line of what is in the way
+ * @throws Error with a one-line message that says why the file cannot be read.
  */
-export function readFile(path: string, most = MAX_FILE_BYTES): string {
-  return fileText(contentOf(path, most));
+export function readFile(path: string, maxBytes = MAX_FILE_BYTES): string {
+  return fileText(readContent(path, maxBytes));
 }
 
 /**
- * The table of a file that the user names: its text, or the sheet of a workbook that has the columns.
+ * Reads a table from a delimited text file, or from the workbook sheet that has the expected columns.
  *
- * @throws Error with one line of what is in the way
+ * @throws Error with a one-line message that says why the file cannot be read.
  */
 export async function readTableFile(path: string, form: TableForm): Promise<FileTable> {
-  return fileTable(contentOf(path, MAX_FILE_BYTES), form);
+  return fileTable(readContent(path, MAX_FILE_BYTES), form);
 }
 
-function contentOf(path: string, most: number): Buffer {
-  const bytes = path === INPUT ? inputBytes(most) : bytesOf(path, most);
-  return isGzip(bytes) ? unpacked(bytes, most) : bytes;
+function readContent(path: string, maxBytes: number): Buffer {
+  const bytes = path === INPUT ? readStdin(maxBytes) : readFileBytes(path, maxBytes);
+  return isGzip(bytes) ? decompress(bytes, maxBytes) : bytes;
 }
 
-/** What stands for standard input in place of a file. */
+/** This file name stands for standard input. */
 export const INPUT = "-";
-let input: Buffer | undefined;
+let stdinCache: Buffer | undefined;
 
-/** Standard input is there once, whoever asks again. */
-function inputBytes(most: number): Buffer {
-  input ??= partsOf(0, most);
-  return input;
+/** Reads standard input and caches it, because it can be read only once. */
+function readStdin(maxBytes: number): Buffer {
+  stdinCache ??= readToEnd(0, maxBytes);
+  return stdinCache;
 }
 
-function bytesOf(path: string, most: number): Buffer {
-  const file = reading(() => openSync(path, "r"));
+function readFileBytes(path: string, maxBytes: number): Buffer {
+  const file = withReadableError(() => openSync(path, "r"));
   try {
-    refuse(fstatSync(file).size, most);
-    return partsOf(file, most);
+    rejectOversize(fstatSync(file).size, maxBytes);
+    return readToEnd(file, maxBytes);
   } finally {
     closeSync(file);
   }
 }
 
-function partsOf(file: number, most: number): Buffer {
-  const parts: Buffer[] = [];
+function readToEnd(file: number, maxBytes: number): Buffer {
+  const chunks: Buffer[] = [];
   let size = 0;
-  for (let read = next(file); read; read = next(file)) {
-    size += read;
-    if (size > most) refuse(Number.POSITIVE_INFINITY, most);
-    parts.push(Buffer.from(part.subarray(0, read)));
+  for (let byteCount = readChunk(file); byteCount; byteCount = readChunk(file)) {
+    size += byteCount;
+    if (size > maxBytes) rejectOversize(Number.POSITIVE_INFINITY, maxBytes);
+    chunks.push(Buffer.from(readBuffer.subarray(0, byteCount)));
   }
-  return Buffer.concat(parts);
+  return Buffer.concat(chunks);
 }
 
 const WAIT_MS = 20;
 
-/** Puts the next bytes into the part, and says how many. */
-function next(file: number): number {
+/** Reads the next chunk into the shared buffer, and returns its size in bytes, or 0 at the end of the file. */
+function readChunk(file: number): number {
   for (;;) {
     try {
-      return readSync(file, part);
+      return readSync(file, readBuffer);
     } catch (error) {
       const {code} = error as NodeJS.ErrnoException;
-      if (code === "EOF") return 0; // the end of standard input on Windows
+      if (code === "EOF") return 0; // Windows signals the end of standard input this way.
       if (code !== "EAGAIN") throw new Error(fileFailure(error, "read"));
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WAIT_MS); // whoever writes to it has not done so yet
+
+      // The pipe has no data yet, so sleep and try again.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WAIT_MS);
     }
   }
 }
 
-/** A small file can hold a large one. */
-function unpacked(bytes: Buffer, most: number): Buffer {
+/** Decompresses gzip data. The size limit applies to the output too, because a small file can expand enormously. */
+function decompress(bytes: Buffer, maxBytes: number): Buffer {
   try {
-    return gunzipSync(bytes, {maxOutputLength: most});
+    return gunzipSync(bytes, {maxOutputLength: maxBytes});
   } catch (error) {
-    if (error instanceof RangeError) refuse(Number.POSITIVE_INFINITY, most);
+    if (error instanceof RangeError) rejectOversize(Number.POSITIVE_INFINITY, maxBytes);
     throw new Error(`cannot be decompressed: ${errorMessage(error)}`);
   }
 }
 
-function refuse(bytes: number, most: number): void {
-  const problem = sizeProblem(bytes, most);
+function rejectOversize(bytes: number, maxBytes: number): void {
+  const problem = sizeProblem(bytes, maxBytes);
   if (problem) throw new Error(problem);
 }
 
-function reading<T>(read: () => T): T {
+function withReadableError<T>(read: () => T): T {
   try {
     return read();
   } catch (error) {

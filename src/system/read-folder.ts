@@ -1,3 +1,5 @@
+// Reads and lists the files in a directory that the user names.
+
 import {type Dirent, existsSync, readdirSync} from "node:fs";
 import {join} from "node:path";
 import {errorMessage} from "../lib/text/parse.js";
@@ -5,14 +7,14 @@ import {fileFailure} from "./file-failure.js";
 import {readFile} from "./read-file.js";
 
 /**
- * The texts of the files below a directory by their paths there, which have slashes everywhere. Hidden folders and links
- * are left out.
+ * Reads the YAML, shell, JSON and Markdown files below a directory, keyed by relative paths with forward slashes.
+ * Hidden entries and symbolic links are skipped.
  *
- * @throws Error with one line of what is in the way
+ * @throws Error with a one-line message that says why a file cannot be read.
  */
 export function readFolder(directory: string): ReadonlyMap<string, string> {
   return new Map(
-    pathsBelow(directory, "").map((path) => {
+    listConfigPaths(directory, "").map((path) => {
       try {
         return [path, readFile(join(directory, path))];
       } catch (error) {
@@ -32,26 +34,26 @@ export function readFileIfPresent(directory: string, path: string): string | und
   }
 }
 
-/** The names of the files in a folder but for hidden ones, sorted; undefined for what is no folder that can be read. */
+/** Lists the sorted names of a directory's files, except hidden ones. Returns undefined if it is not a readable directory. */
 export function fileNames(path: string): string[] | undefined {
   try {
-    const files = entriesOf(path).filter((entry) => !entry.isDirectory() && !entry.name.startsWith("."));
+    const files = readEntries(path).filter((entry) => !entry.isDirectory() && !entry.name.startsWith("."));
     return files.map(({name}) => name).sort();
   } catch {
-    return undefined; // whoever reads it as a file says what is in the way
+    return undefined; // The caller then reads the path as a file, which reports the error.
   }
 }
 
-function pathsBelow(directory: string, folder: string): string[] {
-  return entriesOf(join(directory, folder)).flatMap((entry) => {
+function listConfigPaths(directory: string, folder: string): string[] {
+  return readEntries(join(directory, folder)).flatMap((entry) => {
     const path = folder ? `${folder}/${entry.name}` : entry.name;
     if (entry.name.startsWith(".")) return [];
-    if (entry.isDirectory()) return pathsBelow(directory, path);
+    if (entry.isDirectory()) return listConfigPaths(directory, path);
     return entry.isFile() && /\.(yaml|sh|json|md)$/.test(path) ? [path] : [];
   });
 }
 
-function entriesOf(folder: string): Dirent[] {
+function readEntries(folder: string): Dirent[] {
   try {
     return readdirSync(folder, {withFileTypes: true});
   } catch (error) {

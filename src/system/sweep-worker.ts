@@ -1,13 +1,15 @@
+// Runs in a worker thread, and plans the batches of a sweep that the main thread requests.
+
 import {type MessagePort, parentPort, workerData} from "node:worker_threads";
 import {type Shard, type Sweep, type SweepFormat, sweepLines} from "../lib/sweep/rows.js";
 
-/** What a worker is asked, and where it answers. */
+/** The main thread sends this message to request one batch. The worker replies on `port`. */
 export interface Asked {
   readonly shard: Shard;
   readonly port: MessagePort;
 }
 
-/** Some rows of a sweep as text. */
+/** A finished batch holds the formatted rows, and counts how many rows there are and how many failed. */
 export interface Portion {
   readonly text: string;
   readonly rows: number;

@@ -1,14 +1,16 @@
+// Writes generated configuration files to a directory without leaving partly written files behind.
+
 import {existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync} from "node:fs";
 import {dirname, isAbsolute, join, relative, resolve, sep} from "node:path";
 import type {ConfigFile} from "../lib/operations/config/config-file.js";
 import {BACKUPS, backUpFiles} from "./back-up-files.js";
 
 /**
- * Writes files below a directory, which is created; scripts are executable. Everything is written beside it first and then
- * moved, so that nothing stands there half. Nothing is written through a symbolic link.
+ * Writes files below a directory, creating it if necessary and making scripts executable. The files are written to a
+ * temporary directory and then moved, so that none is left incomplete. Symbolic links are never followed.
  *
- * @returns the folder with copies of the replaced files, relative to the directory, or undefined if none changed
- * @throws Error with one line that names what is in the way
+ * @returns The backup folder for replaced files, relative to the directory, or undefined if no file was replaced.
+ * @throws Error with a one-line message that says why the files cannot be written.
  */
 export function writeFiles(
   directory: string,
@@ -17,23 +19,26 @@ export function writeFiles(
 ): string | undefined {
   if (!force && !isEmpty(directory))
     throw new Error("is not empty. Choose another directory, or add --force to write to it.");
-  const placed = files.map((file) => ({...file, target: targetOf(directory, file.path)}));
-  for (const {target} of placed) refuseLinks(directory, target);
-  refuseLinks(directory, resolve(directory, BACKUPS));
-  const isThere = existsSync(directory);
-  const partial = isThere ? join(directory, PARTIAL) : `${resolve(directory)}${PARTIAL}`;
+
+  const targets = files.map((file) => ({...file, target: resolveTarget(directory, file.path)}));
+  for (const {target} of targets) rejectSymlinks(directory, target);
+  rejectSymlinks(directory, resolve(directory, BACKUPS));
+
+  const directoryExists = existsSync(directory);
+  const staging = directoryExists ? join(directory, STAGING_SUFFIX) : `${resolve(directory)}${STAGING_SUFFIX}`;
   try {
     for (const {path, text, language, isPrivate} of files) {
       const mode = language === "shell" ? 0o755 : 0o644;
-      makeFolder(dirname(join(partial, path)));
-      writeFileSync(join(partial, path), text, {mode: isPrivate ? 0o600 : mode});
+      makeFolder(dirname(join(staging, path)));
+      writeFileSync(join(staging, path), text, {mode: isPrivate ? 0o600 : mode});
     }
+
     const backup = backUpFiles(directory, files);
-    if (isThere) for (const {path, target} of placed) move(join(partial, path), target);
-    else renameSync(partial, directory);
+    if (directoryExists) for (const {path, target} of targets) move(join(staging, path), target);
+    else renameSync(staging, directory);
     return backup;
   } finally {
-    rmSync(partial, {recursive: true, force: true});
+    rmSync(staging, {recursive: true, force: true});
   }
 }
 
@@ -42,9 +47,9 @@ function move(from: string, to: string): void {
   renameSync(from, to);
 }
 
-const PARTIAL = `.partial-${process.pid}`;
+const STAGING_SUFFIX = `.partial-${process.pid}`;
 
-/** Folder by folder: asked for all at once below /proc, Node never ends. */
+/** Creates a directory and its parents one level at a time, because a recursive mkdir hangs below /proc. */
 function makeFolder(folder: string): void {
   if (existsSync(folder)) return;
   makeFolder(dirname(folder));
@@ -61,20 +66,27 @@ function isEmpty(directory: string): boolean {
   }
 }
 
-function targetOf(directory: string, path: string): string {
+/** Resolves a file's path, and throws if it would be outside the directory. */
+function resolveTarget(directory: string, path: string): string {
   const target = resolve(directory, path);
-  const inside = relative(resolve(directory), target);
-  if (!inside || inside === ".." || inside.startsWith(`..${sep}`) || isAbsolute(inside) || isAbsolute(path))
+  const relativePath = relative(resolve(directory), target);
+  if (
+    !relativePath ||
+    relativePath === ".." ||
+    relativePath.startsWith(`..${sep}`) ||
+    isAbsolute(relativePath) ||
+    isAbsolute(path)
+  )
     throw new Error(`cannot write ${path} because it is outside the directory`);
   return target;
 }
 
-function refuseLinks(directory: string, target: string): void {
-  const steps = relative(resolve(directory), target).split(sep);
-  steps.reduce((parent, step) => {
-    const path = join(parent, step);
+function rejectSymlinks(directory: string, target: string): void {
+  const root = resolve(directory);
+  let path = root;
+  for (const segment of relative(root, target).split(sep)) {
+    path = join(path, segment);
     if (lstatSync(path, {throwIfNoEntry: false})?.isSymbolicLink())
-      throw new Error(`cannot write through the symbolic link ${relative(resolve(directory), path)}`);
-    return path;
-  }, resolve(directory));
+      throw new Error(`cannot write through the symbolic link ${relative(root, path)}`);
+  }
 }

@@ -1,39 +1,41 @@
+// Streams lines to a file, which appears under its final name only when it is complete.
+
 import {closeSync, createWriteStream, lstatSync, openSync, renameSync, rmSync} from "node:fs";
 import {hostname} from "node:os";
 import {Readable} from "node:stream";
 import {pipeline} from "node:stream/promises";
 
-const THERE = "already exists. Choose another name, or add --force to overwrite it.";
+const ALREADY_EXISTS = "already exists. Choose another name, or add --force to overwrite it.";
 
 /**
- * Writes lines to a file as they come. The file has its name only once it is whole: until then it is called after the
- * machine and the process as well, so that two attempts at the same part are not in each other's way. Of two that end
- * at a new file the first one has it.
+ * Streams lines to a temporary file, and renames it when it is complete. The temporary name includes the host and
+ * process ID, so that concurrent attempts at the same shard do not collide. Without `force`, the first to finish wins.
  *
- * @throws Error with one line that says what is in the way; what was written until then is taken away, also where the
- *   process is told to end
+ * @throws Error with a one-line message if writing fails or is interrupted. The temporary file is then removed.
  */
 export async function writeLines(
   path: string,
   lines: Iterable<string> | AsyncIterable<string>,
   {force = false} = {}
 ): Promise<void> {
-  const there = lstatSync(path, {throwIfNoEntry: false});
-  if (there && !force) throw new Error(THERE);
-  if (there && !there.isFile()) throw new Error("cannot be overwritten because it is not a regular file");
+  const existing = lstatSync(path, {throwIfNoEntry: false});
+  if (existing && !force) throw new Error(ALREADY_EXISTS);
+  if (existing && !existing.isFile()) throw new Error("cannot be overwritten because it is not a regular file");
+
   const partial = `${path}.${hostname()}-${process.pid}.partial`;
-  const end = new AbortController();
-  const stop = () => end.abort(new Error("was not written because the process was interrupted"));
+  const controller = new AbortController();
+  const stop = () => controller.abort(new Error("was not written because the process was interrupted"));
   for (const signal of signals) process.once(signal, stop);
+
   try {
-    // Opened at once: a stream opens its file later, maybe only after a failure has taken it away.
+    // Open the file now. A stream opens it lazily, which could recreate it after a failure has removed it.
     const file = createWriteStream(partial, {fd: openSync(partial, "w")});
-    await pipeline(Readable.from(lines), file, {signal: end.signal});
-    if (!force) claim(path);
+    await pipeline(Readable.from(lines), file, {signal: controller.signal});
+    if (!force) createExclusively(path);
     renameSync(partial, path);
   } catch (error) {
     rmSync(partial, {force: true});
-    throw end.signal.aborted ? end.signal.reason : error;
+    throw controller.signal.aborted ? controller.signal.reason : error;
   } finally {
     for (const signal of signals) process.off(signal, stop);
   }
@@ -41,11 +43,11 @@ export async function writeLines(
 
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** Makes the file, unless another process just has. */
-function claim(path: string): void {
+/** Creates an empty file exclusively, and throws if another process has created it first. */
+function createExclusively(path: string): void {
   try {
     closeSync(openSync(path, "wx"));
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === "EEXIST" ? new Error(THERE) : error;
+    throw (error as NodeJS.ErrnoException).code === "EEXIST" ? new Error(ALREADY_EXISTS) : error;
   }
 }

@@ -1,22 +1,24 @@
+// Writes to standard output, handling slow readers and closed pipes.
+
 import {Readable} from "node:stream";
 import {pipeline} from "node:stream/promises";
 import {fileFailure} from "./file-failure.js";
 
-/** Standard output takes no more, which is no fault of what the user typed. */
+/** This error means that standard output cannot be written, as opposed to the user's input being invalid. */
 export class OutputError extends Error {}
 
 /**
- * Writes texts to standard output as they come, all of them however slowly they are read. A reader that goes away, such
- * as head, is no error: what it has not taken is not written.
+ * Streams text to standard output, waiting for a slow reader. If the reader closes the pipe, as `head` does, the
+ * remaining text is dropped without an error.
  *
- * @throws OutputError with one line that says why standard output takes no more, such as a full disk
+ * @throws OutputError with a one-line message if writing fails, for example because the disk is full.
  */
 export async function writeOutput(texts: Iterable<string> | AsyncIterable<string>): Promise<void> {
   try {
     await pipeline(Readable.from(texts), process.stdout, {end: false});
   } catch (error) {
     const {code, syscall} = error as NodeJS.ErrnoException;
-    if (syscall !== "write") throw error; // the texts themselves failed
+    if (syscall !== "write") throw error; // The error came from producing the text, not from writing it.
     if (code !== "EPIPE") throw new OutputError(`standard output ${fileFailure(error, "written")}`);
   }
 }

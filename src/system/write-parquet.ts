@@ -1,13 +1,14 @@
+// Converts the CSV output of a sweep to Parquet, using the optional DuckDB package.
+
 import {existsSync, renameSync, rmSync} from "node:fs";
 
 const PACKAGE = "@duckdb/node-api";
 
 /**
- * Gets ready to write the CSV of a sweep as Parquet beside it, so that what is in the way is said before the sweep is
- * planned and not after.
+ * Checks that a Parquet file can be written next to a sweep's CSV file, so that problems surface before the sweep runs.
  *
- * @returns writes the file once the CSV is whole
- * @throws Error with one line that says what is in the way
+ * @returns A function that writes the Parquet file. Call it when the CSV file is complete.
+ * @throws Error with a one-line message if the file already exists or DuckDB is not installed.
  */
 export async function parquetBeside(csv: string, {force}: {force: boolean}): Promise<() => Promise<void>> {
   const path = `${csv.replace(/\.csv$/i, "")}.parquet`;
@@ -15,12 +16,13 @@ export async function parquetBeside(csv: string, {force}: {force: boolean}): Pro
   const {DuckDBInstance} = await import("@duckdb/node-api").catch(() => {
     throw new Error(`Parquet output requires DuckDB. Run "npm install ${PACKAGE}".`);
   });
+
   return async () => {
     const partial = `${path}.${process.pid}.partial`;
     const instance = await DuckDBInstance.create(":memory:");
     const connection = await instance.connect();
     try {
-      await connection.run(copy(csv, partial));
+      await connection.run(buildCopyStatement(csv, partial));
       renameSync(partial, path);
     } finally {
       connection.closeSync();
@@ -30,12 +32,12 @@ export async function parquetBeside(csv: string, {force}: {force: boolean}): Pro
   };
 }
 
-/** Types follow from all rows; money keeps its cents. */
-function copy(csv: string, parquet: string): string {
+/** Builds the SQL that converts CSV to Parquet. Column types are inferred from all rows, and cost is an exact decimal. */
+function buildCopyStatement(csv: string, parquet: string): string {
   const options = "sample_size = -1, types = {'usd_month': 'DECIMAL(18, 2)'}";
-  return `COPY (SELECT * FROM read_csv(${quoted(csv)}, ${options})) TO ${quoted(parquet)} (FORMAT parquet)`;
+  return `COPY (SELECT * FROM read_csv(${quoteSql(csv)}, ${options})) TO ${quoteSql(parquet)} (FORMAT parquet)`;
 }
 
-function quoted(text: string): string {
+function quoteSql(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }

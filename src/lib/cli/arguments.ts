@@ -1,3 +1,5 @@
+// Parses and validates the command line: the command name, positional arguments, flags and flag combinations.
+
 import {MOST_COMPARED} from "../compare/comparison.js";
 import type {ListKey} from "../lists/lists.js";
 import {fieldKeys, fields, flagOf, type ScenarioInput} from "../scenario/fields.js";
@@ -10,52 +12,61 @@ import {valueOrThrow, withErrorPrefix} from "../text/parse.js";
 import {commands, type Flag, type FlagKey, flags, terminalFormat} from "./flags.js";
 import {suggestName} from "./suggest.js";
 
-type ValueOf<Key extends FlagKey> = ReturnType<(typeof flags)[Key]["read"]>;
-type Values = {
-  readonly [Key in FlagKey]?: Key extends "cluster" | "fio" | "prometheus" | "objects" ? string[] : ValueOf<Key>;
+type FlagValue<Key extends FlagKey> = (typeof flags)[Key] extends Flag<infer Value> ? Value : never;
+
+/** Each parsed flag is stored under its key. Flags that can be repeated hold a list of files. */
+type FlagValues = {
+  readonly [Key in FlagKey]?: Key extends "cluster" | "fio" | "prometheus" | "objects" ? string[] : FlagValue<Key>;
 };
 
-export interface Command extends Values {
+/** A parsed command line holds the command name, its arguments and the values of its flags. */
+export interface Command extends FlagValues {
   readonly name: string;
-  /** What stands behind the name: the files of compare, the path of explain, the command of help. */
+  /** These are the positional arguments: the files for `compare`, the path for `explain`, or the topic for `help`. */
   readonly words: readonly string[];
-  /** Fields that are set by flags; they win over those of a file. */
+  /** These scenario settings were set by flags. They override the settings in a scenario file. */
   readonly input: ScenarioInput;
+  /** These are the settings that `sweep` varies, each with its list of values. */
   readonly axes: readonly Axis[];
-  /** Tables in place of the lists of `input`. */
+  /** This maps each list setting that was given as a file, such as `classes`, to the path of that file. */
   readonly lists?: Readonly<Partial<Record<ListKey, string>>>;
-  /** Flags that were typed with their released name although they have a standard one. */
+  /** The user typed these flags by their older names, so error messages use those names too. */
   readonly releasedNames?: readonly string[];
 }
 
-const table = new Map<string, Flag & {readonly key: string}>(
+const flagsByName = new Map<string, Flag & {readonly key: string}>(
   Object.entries(flags).map(([key, flag]) => [flagOf(key), {...flag, key}])
 );
-const fieldOf = (flag: string) => fieldKeys.find((key) => flagOf(key) === flag);
+const findFieldKey = (flag: string) => fieldKeys.find((key) => flagOf(key) === flag);
 
-/** A file that a spreadsheet saves, standard input, or a path such as /dev/fd/63: no list of classes or hosts is written like that. */
+/** This matches a spreadsheet file, "-" or a path such as /dev/fd/63, but never an inline list of profiles or hosts. */
 const TABLE_FILE = /\.(?:csv|tsv|txt|xlsx)(?:\.gz)?$|^-$|^[^:/]*\/[^:]*$/i;
 
-/** No file is called 2027-01:300:6000. */
-const MILESTONES = /^$|^\d[^/\\]*:/;
+/** This matches inline milestones such as 2027-01:300:6000, as opposed to a file name. */
+const INLINE_MILESTONES = /^$|^\d[^/\\]*:/;
 
 export interface ParseOptions {
-  /** Whether standard output is a terminal, which makes the table the default format. */
+  /** If standard output is a terminal, the default format is a table. */
   readonly isTerminal?: boolean;
 }
 
-/** @throws Error with a one-line message that names the flag and the values it accepts. */
+/**
+ * Parses the command-line arguments, and fills in the default output format.
+ *
+ * @throws Error with a one-line message that names the invalid flag and the values it accepts.
+ */
 export function parseArguments(args: readonly string[], {isTerminal = false}: ParseOptions = {}): Command {
-  const {given, words: all} = split(args);
-  if (given.some(({flag}) => flag === "help") || all[0] === "help" || all.includes("-h")) return helpCommand(all);
+  const {given, words: positional} = splitArguments(args);
+  if (given.some(({flag}) => flag === "help") || positional[0] === "help" || positional.includes("-h"))
+    return helpCommand(positional);
 
-  const [name = "", ...words] = all;
-  const reject = (problem: string | undefined) => rejectLine(problem, name);
-  if (name) reject(commandProblem(name));
-  for (const one of given) reject(flagProblem(one, name));
-  reject(commandProblem(name));
-  rejectSecondInput(given, words);
-  reject(wordsProblem(name, words));
+  const [name = "", ...words] = positional;
+  const reject = (problem: string | undefined) => rejectUsage(problem, name);
+  if (name) reject(checkCommandName(name));
+  for (const givenFlag of given) reject(checkFlag(givenFlag, name));
+  reject(checkCommandName(name));
+  rejectRepeatedStdin(given, words);
+  reject(checkPositionalArguments(name, words));
 
   const releasedNames = given.flatMap(({flag, typed}) => (typed === standardFlag(flag) ? [] : flag));
   let command: Command = {name, words, input: {}, axes: [], ...(releasedNames.length > 0 && {releasedNames})};
@@ -63,44 +74,44 @@ export function parseArguments(args: readonly string[], {isTerminal = false}: Pa
     if (isIgnored(flag, name)) continue;
     command = {...command, ...withErrorPrefix(`--${typed}`, () => readFlag(flag, releasedValue(flag, text), command))};
   }
-  reject(conflict(command));
+  reject(findConflict(command));
 
   const defaultFormat = isTerminal ? terminalFormat(name) : flags.format.words?.[name]?.[0];
   const format = impliedFormats(command)[0]?.format ?? defaultFormat;
   return {format, rows: flags.rows.words?.[name]?.[0], ...command} as Command;
 }
 
-/** Returns the flag for a field or flag key, with hyphens, as the user typed it or else by its standard name. */
+/** Returns the flag for a setting, such as "--price-file", spelled as the user typed it or else by its standard name. */
 export function flagName(key: string, {releasedNames = []}: Pick<Command, "releasedNames">): string {
   const flag = flagOf(key);
   return `--${releasedNames.includes(flag) ? flag : standardFlag(flag)}`;
 }
 
-function helpCommand(words: readonly string[]): Command {
-  const topic = words.find((word) => word !== "help" && word !== "-h");
-  if (topic !== undefined) rejectLine(commandProblem(topic), "");
+function helpCommand(positional: readonly string[]): Command {
+  const topic = positional.find((word) => word !== "help" && word !== "-h");
+  if (topic !== undefined) rejectUsage(checkCommandName(topic), "");
   return {name: "help", words: topic === undefined ? [] : [topic], input: {}, axes: []};
 }
 
-/** Throws a usage error, if there is a problem, that points to the help of the command. */
-function rejectLine(problem: string | undefined, name: string): void {
+/** Throws a usage error that refers to the command's help, unless `problem` is undefined. */
+function rejectUsage(problem: string | undefined, name: string): void {
   if (!problem) return;
   const help = commands.includes(name) ? `headroom ${name} --help` : "headroom --help";
   throw new Error(`${problem}${problem.endsWith("?") ? "" : "."} See "${help}".`);
 }
 
-/** A flag on the command line. */
+/** A flag as it appears on the command line has not been validated yet. */
 interface GivenFlag {
-  /** The released name, which identifies the flag. */
+  /** The flag is identified by this name, under which it was first released. */
   readonly flag: string;
-  /** The name that the user typed, which can be an alias. */
+  /** The user typed this name, which can be an alias. */
   readonly typed: string;
-  /** The value, or undefined if there is none. */
+  /** The value is undefined if none was given. */
   readonly text: string | undefined;
 }
 
-/** Flags are --name value or --name=value; a value may start with one hyphen, as negative numbers do. */
-function split(args: readonly string[]): {given: GivenFlag[]; words: string[]} {
+/** Separates flags from positional arguments. A value follows "=" or a space, and can start with a single hyphen. */
+function splitArguments(args: readonly string[]): {given: GivenFlag[]; words: string[]} {
   const rest = [...args];
   const given: GivenFlag[] = [];
   const words: string[] = [];
@@ -113,7 +124,7 @@ function split(args: readonly string[]): {given: GivenFlag[]; words: string[]} {
     }
 
     const flag = releasedFlag(typed);
-    const {value} = table.get(flag) ?? {};
+    const {value} = flagsByName.get(flag) ?? {};
     const earlier = value !== "FILE..." && given.find((other) => other.flag === flag);
     if (earlier) {
       const alias = earlier.typed === typed ? "" : ` (--${earlier.typed} is the same flag)`;
@@ -129,12 +140,13 @@ function split(args: readonly string[]): {given: GivenFlag[]; words: string[]} {
   return {given, words};
 }
 
-function rejectSecondInput(given: readonly GivenFlag[], words: readonly string[]): void {
+/** Throws if more than one flag or argument reads from standard input. */
+function rejectRepeatedStdin(given: readonly GivenFlag[], positional: readonly string[]): void {
   const takesFile = (flag: string) =>
-    ["classes", "own-hosts", "milestones"].includes(flag) || table.get(flag)?.value.startsWith("FILE");
+    ["classes", "own-hosts", "milestones"].includes(flag) || flagsByName.get(flag)?.value.startsWith("FILE");
   const readers = [
     ...given.flatMap(({flag, typed, text}) => (text === "-" && takesFile(flag) ? `--${typed}` : [])),
-    ...words.filter((word) => word === "-")
+    ...positional.filter((word) => word === "-")
   ];
   if (readers.length > 1)
     throw new Error(
@@ -142,7 +154,7 @@ function rejectSecondInput(given: readonly GivenFlag[], words: readonly string[]
     );
 }
 
-function commandProblem(name: string): string | undefined {
+function checkCommandName(name: string): string | undefined {
   if (commands.includes(name)) return undefined;
   const suggestion = name && suggestName(name, [...commands, "help"]);
   if (suggestion) return `unknown command ${JSON.stringify(name)}. Did you mean "${suggestion}"?`;
@@ -150,19 +162,20 @@ function commandProblem(name: string): string | undefined {
   return `${problem}. Use ${formatList(commands, "or")}`;
 }
 
-function wordsProblem(name: string, words: readonly string[]): string | undefined {
+function checkPositionalArguments(name: string, positional: readonly string[]): string | undefined {
   if (name === "explain")
-    return words.length === 1 ? undefined : "explain requires exactly one path, such as totals.nodes.plan";
-  if (name === "compare" && (words.length < 2 || words.length > MOST_COMPARED))
-    return `compare requires 2 to ${MOST_COMPARED} scenario files, got ${words.length}`;
-  if (name === "compare" || !words.length) return undefined;
+    return positional.length === 1 ? undefined : "explain requires exactly one path, such as totals.nodes.plan";
+  if (name === "compare" && (positional.length < 2 || positional.length > MOST_COMPARED))
+    return `compare requires 2 to ${MOST_COMPARED} scenario files, got ${positional.length}`;
+  if (name === "compare" || !positional.length) return undefined;
   const hint = name === "verify" ? ". Repeat the flag for each file" : "";
-  return `unexpected argument ${JSON.stringify(words[0])}${hint}`;
+  return `unexpected argument ${JSON.stringify(positional[0])}${hint}`;
 }
 
-function commandsOf(flag: string): readonly string[] | undefined {
-  if (fieldOf(flag)) return commands.filter((name) => name !== "prices");
-  return table.get(flag)?.commands;
+/** Returns the commands that accept a flag, or undefined if the flag is unknown. */
+function findCommandsForFlag(flag: string): readonly string[] | undefined {
+  if (findFieldKey(flag)) return commands.filter((name) => name !== "prices");
+  return flagsByName.get(flag)?.commands;
 }
 
 /** Pipelines pass some flags to every command, so the cluster command ignores them. */
@@ -171,11 +184,11 @@ function isIgnored(flag: string, name: string): boolean {
 }
 
 /** Returns why a flag cannot be used, or undefined if it can. `name` is "" if the command is missing. */
-function flagProblem({flag, typed, text}: GivenFlag, name: string): string | undefined {
-  const owners = commandsOf(flag);
+function checkFlag({flag, typed, text}: GivenFlag, name: string): string | undefined {
+  const owners = findCommandsForFlag(flag);
   if (!owners) return describeUnknownFlag(typed, name);
 
-  const isSwitch = table.get(flag)?.value === "";
+  const isSwitch = flagsByName.get(flag)?.value === "";
   if (isSwitch && text !== undefined) return `--${typed} does not accept a value`;
   if (!isSwitch && text === undefined) return `--${typed} requires a value`;
 
@@ -185,26 +198,31 @@ function flagProblem({flag, typed, text}: GivenFlag, name: string): string | und
 }
 
 function describeUnknownFlag(typed: string, name: string): string {
-  const available = [...fieldKeys.map(flagOf), ...table.keys()].filter(
-    (flag) => !name || commandsOf(flag)?.includes(name)
+  const available = [...fieldKeys.map(flagOf), ...flagsByName.keys()].filter(
+    (flag) => !name || findCommandsForFlag(flag)?.includes(name)
   );
   const suggestion = suggestName(typed, [...available.map(standardFlag), ...available]);
   return `unknown flag --${typed}${suggestion ? `. Did you mean --${standardFlag(suggestion)}?` : ""}`;
 }
 
+/** Parses the value of one flag, and returns the properties of the command that it changes. */
 function readFlag(flag: string, text: string, command: Command): Partial<Command> {
   const {name, input, axes} = command;
   if (flag === REGIONS_COUNT) return {axes: [...axes, readRegionsCount(text)]};
-  const own = table.get(flag);
-  if (own?.value === "FILE...") return {[own.key]: [...(command[own.key as "fio"] ?? []), text]};
-  if (own) return {[own.key]: own.read(text, name)};
-  const key = fieldOf(flag) ?? "name";
+
+  const definition = flagsByName.get(flag);
+  if (definition?.value === "FILE...") return {[definition.key]: [...(command[definition.key as "fio"] ?? []), text]};
+  if (definition) return {[definition.key]: definition.read(text, name)};
+
+  const key = findFieldKey(flag) ?? "name";
   const isFile =
-    key === "milestones" ? !MILESTONES.test(text) : /^(?:classes|ownHosts)$/.test(key) && TABLE_FILE.test(text);
+    key === "milestones" ? !INLINE_MILESTONES.test(text) : /^(?:classes|ownHosts)$/.test(key) && TABLE_FILE.test(text);
   if (isFile) return {lists: {...command.lists, [key]: text}};
+
   if (name === "sweep" && isAxis(fields[key], text)) return {axes: [...axes, readAxis(key, text)]};
   const service = key === "provider" && runsOnNamed(text);
-  if (service) return {input: {...service.input, ...input}}; // a flag of its own wins, wherever it stands
+  // An explicit flag overrides what a managed service implies, regardless of their order.
+  if (service) return {input: {...service.input, ...input}};
   return {input: {...input, [key]: valueOrThrow(parseField(fields[key], text))}};
 }
 
@@ -217,18 +235,20 @@ function impliedFormats({neededBy, rows, details}: Command): {flag: string; form
   ];
 }
 
-function conflict(command: Command): string | undefined {
+/** Describes the first invalid combination of flags, or returns undefined if there is none. */
+function findConflict(command: Command): string | undefined {
   const {name, out, force, job} = command;
   const implied = impliedFormats(command);
   const format = command.format ?? implied[0]?.format;
-  const mismatch = implied.find((one) => one.format !== format);
+  const mismatch = implied.find((entry) => entry.format !== format);
   if (mismatch) return `${mismatch.flag} requires --format ${mismatch.format}`;
+
   if (out === "") return `--out requires a ${name === "config" ? "directory" : "file"} name`;
   if (force && out === undefined && job === undefined) return "--force requires --out";
-  return conflicts[name]?.(command);
+  return conflictChecks[name]?.(command);
 }
 
-/** Why each of these flags cannot be combined with --job. */
+/** Each of these flags cannot be combined with --job for the given reason. */
 const jobConflicts = {
   shard: "each pod runs its own shard",
   out: "the pods write to the volume claim",
@@ -239,7 +259,8 @@ const jobConflicts = {
 const firstGiven = <Key extends FlagKey>(command: Command, ...keys: Key[]) =>
   keys.find((key) => command[key] !== undefined);
 
-const conflicts: Readonly<Record<string, (command: Command) => string | undefined>> = {
+/** Each command has its own check for missing and conflicting flags. */
+const conflictChecks: Readonly<Record<string, (command: Command) => string | undefined>> = {
   config({out, check, diff, format}) {
     if (diff === "") return "--diff requires a directory name";
     if (diff !== undefined && (out ?? check) !== undefined) return "--diff cannot be combined with --out or --check";
@@ -264,8 +285,8 @@ const conflicts: Readonly<Record<string, (command: Command) => string | undefine
     if (book !== undefined && axes.some(({key, points}) => key === "priceBook" && points.length > 1))
       return `${flagName("book", command)} cannot be combined with multiple --price-book values`;
     if (parquet && (!out || format === "ndjson")) return "--parquet requires --out and CSV output";
-    const ofJob = job === undefined && firstGiven(command, "image", "claim", "parallelism");
-    if (ofJob) return `--${ofJob} requires --job`;
+    const jobOnlyFlag = job === undefined && firstGiven(command, "image", "claim", "parallelism");
+    if (jobOnlyFlag) return `--${jobOnlyFlag} requires --job`;
     const unused = job !== undefined && firstGiven(command, "shard", "out", "force", "book");
     return unused
       ? `${flagName(unused, command)} cannot be combined with --job because ${jobConflicts[unused]}`

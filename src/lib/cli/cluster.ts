@@ -1,3 +1,5 @@
+// Reads the usage snapshots that --cluster names, and derives a scenario from the running cluster.
+
 import type {Catalog} from "../catalog/tables.js";
 import {isGrowing} from "../growth/fleet.js";
 import {formatMessage} from "../model/messages.js";
@@ -14,7 +16,7 @@ import {errorMessage} from "../text/parse.js";
 import type {Command} from "./arguments.js";
 import type {Files} from "./files.js";
 
-interface Call {
+interface SnapshotContext {
   readonly command: Command;
   readonly catalog: Catalog;
   readonly files: Files;
@@ -22,68 +24,86 @@ interface Call {
 }
 
 /**
- * The looks in files and folders, the oldest first. What else lies in a folder is left out, which one line says.
+ * Reads usage snapshots from files and directories, oldest first. Warns about other files in a directory and skips them.
  *
- * @throws Error with one line that names the file and what is wrong with it
+ * @throws Error with a one-line message that names the file and the problem.
  */
 export function looksIn(paths: readonly string[], files: Files): Look[] {
-  const texts = files.verify();
-  const given = paths.flatMap((path) => {
+  const tables = files.verify();
+  const allSnapshots = paths.flatMap((path) => {
     const inFolder = files.filesIn(path);
-    const refused: {file: string; problem: string}[] = [];
-    const looks = (inFolder ?? [path]).flatMap((name) => {
+    const rejected: {file: string; problem: string}[] = [];
+    const snapshots = (inFolder ?? [path]).flatMap((name) => {
       try {
         return readLooks({name, text: files.read(name)});
       } catch (error) {
-        refused.push({file: name, problem: errorMessage(error)});
+        rejected.push({file: name, problem: errorMessage(error)});
         return [];
       }
     });
-    const [first, ...others] = refused;
-    if (!looks.length)
-      throw new Error(`--cluster ${path}: ${inFolder ? formatMessage(texts, "looks/none", first) : first?.problem}`);
+
+    const [first, ...others] = rejected;
+    if (!snapshots.length)
+      throw new Error(`--cluster ${path}: ${inFolder ? formatMessage(tables, "looks/none", first) : first?.problem}`);
     if (first)
       files.say(
-        `--cluster: ${formatMessage(texts, "looks/foreign", {...first, others: others.map(({file}) => file)})}`
+        `--cluster: ${formatMessage(tables, "looks/foreign", {...first, others: others.map(({file}) => file)})}`
       );
-    return looks;
+    return snapshots;
   });
-  const {looks, notes, mixed} = seriesOf(given, texts);
-  if (mixed) throw new Error(`--cluster: ${formatMessage(texts, "looks/apart", {mixed})}`);
+
+  const {looks: series, notes, mixed} = seriesOf(allSnapshots, tables);
+  if (mixed) throw new Error(`--cluster: ${formatMessage(tables, "looks/apart", {mixed})}`);
   for (const note of notes) files.say(`--cluster: ${note}`);
-  return looks;
+  return series;
 }
 
 /**
- * The scenario that a running cluster is, below what a file and the flags say; where that differs, it is said. It grows as it
- * did, unless one of them says how.
+ * Derives a scenario from usage snapshots, applies the scenario file and flags over it, and reports any flag that
+ * differs from the snapshot. The fleet continues to grow at its observed rate unless the file or a flag sets growth.
  */
-export function runningScenario(looks: readonly Look[], saved: ScenarioInput, call: Call): ScenarioInput {
-  const {command, catalog, files} = call;
-  const [own, typed, tables] = [looks.at(-1) as Look, command.input, files.verify()];
-  const tell = (sentence: string) => files.say(`--cluster ${own.file}: ${sentence}`);
-  const found = scenarioOf(own, tables.queries, catalog);
+export function runningScenario(
+  snapshots: readonly Look[],
+  saved: ScenarioInput,
+  context: SnapshotContext
+): ScenarioInput {
+  const {command, catalog, files} = context;
+  const latest = snapshots.at(-1) as Look;
+  const flagInput = command.input;
+  const tables = files.verify();
+  const report = (sentence: string) => files.say(`--cluster ${latest.file}: ${sentence}`);
+  const detected = scenarioOf(latest, tables.queries, catalog);
+
   for (const key of fieldKeys) {
-    const [is, planned] = [found, typed].map((input) => (input[key] === undefined ? "" : fieldText(key, input)));
-    if (is && planned && is !== planned) tell(`${fields[key].label}: ${is} in the snapshot, ${planned} in this plan`);
+    const [observed, planned] = [detected, flagInput].map((input) =>
+      input[key] === undefined ? "" : fieldText(key, input)
+    );
+    if (observed && planned && observed !== planned)
+      report(`${fields[key].label}: ${observed} in the snapshot, ${planned} in this plan`);
   }
-  if (own.unread.length) tell(`these sections could not be collected: ${formatList(own.unread)}`);
-  const {clusters, machines} = found;
-  if (!clusters && !typed.clusters)
-    tell("no workload clusters found. Set the number to plan for, such as --clusters 60.");
-  const followed = typed.clusters && clusters && machines && Math.round((machines / clusters) * typed.clusters);
-  const input = call.withFlags({...found, ...(followed && {machines: followed}), ...saved});
+  if (latest.unread.length) report(`these sections could not be collected: ${formatList(latest.unread)}`);
+  const {clusters, machines} = detected;
+  if (!clusters && !flagInput.clusters)
+    report("no workload clusters found. Set the number to plan for, such as --clusters 60.");
+
+  // If --clusters is set, keep the observed number of machines per cluster.
+  const scaledMachines =
+    flagInput.clusters && clusters && machines && Math.round((machines / clusters) * flagInput.clusters);
+  const input = context.withFlags({...detected, ...(scaledMachines && {machines: scaledMachines}), ...saved});
+
+  // The verify command puts the assumptions and growth trends in its report instead.
   if (command.name !== "verify")
-    // verify puts the assumptions in its report
-    for (const sentence of describeAssumptions(input, completeScenario(input, catalog), tables, own)) tell(sentence);
-  const pace = paceOf(looks, tables);
+    for (const sentence of describeAssumptions(input, completeScenario(input, catalog), tables, latest))
+      report(sentence);
+  const pace = paceOf(snapshots, tables);
   for (const trend of command.name === "verify" ? [] : outgrowing(pace))
     files.say(`--cluster: ${formatMessage(tables, "faster/unplanned", {what: fasterWords(trend, tables)})}`);
-  if (isGrowing(input) || Object.keys(typed).some(isOfMode)) return input;
-  const paced = pacedGrowth(pace);
-  if (paced && command.name !== "verify")
+
+  if (isGrowing(input) || Object.keys(flagInput).some(isOfMode)) return input;
+  const observedGrowth = pacedGrowth(pace);
+  if (observedGrowth && command.name !== "verify")
     files.say(
-      `--cluster: ${formatMessage(tables, "looks/paced", {...paced, span: pace.span, machines: paced.machinesNumber !== "auto" && String(paced.machinesNumber)})}`
+      `--cluster: ${formatMessage(tables, "looks/paced", {...observedGrowth, span: pace.span, machines: observedGrowth.machinesNumber !== "auto" && String(observedGrowth.machinesNumber)})}`
     );
-  return {...input, ...paced};
+  return {...input, ...observedGrowth};
 }

@@ -1,3 +1,5 @@
+// Defines the CLI's commands and every flag that is not a scenario setting, each with its parser and help text.
+
 import {listedClouds} from "../catalog/price-books.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import type {Distribution} from "../risk/distributions.js";
@@ -13,31 +15,38 @@ import {optionNamed, splitList, throwInvalidValue, valueOrThrow} from "../text/p
 
 export const commands = "plan compare layouts explain risk grow sweep config verify cluster prices serve".split(" ");
 
+/** A flag definition says which commands accept the flag, how its value is parsed, and what the help shows. */
 export interface Flag<Value = unknown> {
-  /** What the help calls its value; a switch has none. A FILE can be standard input, and FILE... be given again. */
+  /** The help shows this placeholder, or "" for a switch. FILE also accepts "-", and FILE... can be repeated. */
   readonly value: string;
   readonly commands: readonly string[];
-  /** @throws Error whose message stands after the name of the flag */
+  /** Parses the flag's value, or throws an Error whose message is printed after the flag's name. */
   readonly read: (text: string, command: string) => Value;
-  /** The words that it takes with each command, where it takes no others. */
+  /** If the flag accepts only fixed values, this lists them for each command. */
   readonly words?: Readonly<Record<string, readonly string[]>>;
   readonly help: string;
-  /** Replaces `help` for the commands in which the flag means something else. */
+  /** This replaces `help` for the commands in which the flag means something else. */
   readonly helpByCommand?: Readonly<Record<string, string>>;
 }
 
-const readBy =
-  <Value>(read: Flag<Value>["read"], value: string, of: string) =>
-  ([help = ""]: TemplateStringsArray): Flag<Value> => ({value, commands: of.split(" "), read, help: help.trim()});
+/** Returns a template tag that turns help text into a flag definition. `commandList` is separated by spaces. */
+const defineFlag =
+  <Value>(read: Flag<Value>["read"], value: string, commandList: string) =>
+  ([help = ""]: TemplateStringsArray): Flag<Value> => ({
+    value,
+    commands: commandList.split(" "),
+    read,
+    help: help.trim()
+  });
 
-const text = (value: string, of: string) => readBy((given) => given, value, of);
-const toggle = (of: string) => readBy(() => true, "", of);
+const textFlag = (value: string, commandList: string) => defineFlag((given) => given, value, commandList);
+const switchFlag = (commandList: string) => defineFlag(() => true, "", commandList);
 
-const choice =
+const choiceFlag =
   <const Word extends string>(value: string, words: Readonly<Record<string, readonly Word[]>>) =>
   (help: TemplateStringsArray): Flag<Word> => {
     const read = (given: string, command: string) => oneOf(words[command] ?? [], given);
-    return {...readBy(read, value, Object.keys(words).join(" "))(help), words};
+    return {...defineFlag(read, value, Object.keys(words).join(" "))(help), words};
   };
 
 const formats = {
@@ -51,45 +60,50 @@ const formats = {
   sweep: sweepFormats,
   verify: ["text", "json", "markdown"]
 } as const;
-const rows = {grow: ["months", "purchases", "payments"], risk: ["results", "parameters", "tornado"]} as const;
+const rowTables = {grow: ["months", "purchases", "payments"], risk: ["results", "parameters", "tornado"]} as const;
 const scripts = {verify: ["fio", "promql", "kubectl"], cluster: ["script"]} as const;
+
+/** `headroom risk --outcome` can analyze these results, as well as the utilization of any limit. */
 export const riskOutcomes = ["month", "nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
 
 const readDraws = (given: string) => valueOrThrow(readRiskField("draws", given));
 const readSeed = (given: string) => valueOrThrow(readRiskField("seed", given));
 
-const OF_ONE_PLAN = "plan layouts explain risk grow sweep config verify cluster serve";
-const PRICED = "plan compare layouts explain risk grow sweep";
+const SINGLE_SCENARIO_COMMANDS = "plan layouts explain risk grow sweep config verify cluster serve";
+const PRICED_COMMANDS = "plan compare layouts explain risk grow sweep";
 
 /**
- * Every flag that is no field of a scenario, with the commands that take it and its help, whose ((places)) help.ts fills.
- * A command has its value under its key; the flag is the key in kebab-case.
+ * This table defines every flag that is not a scenario setting. The flag's name is its key in kebab-case, and a parsed
+ * command holds the value under the same key. help.ts fills in the ((placeholders)) in the help text.
  */
 export const flags = {
-  scenario: text("FILE", OF_ONE_PLAN)`Scenario or plan saved as JSON. Flags override its values.`,
-  cluster: text("FILE...", OF_ONE_PLAN)`
+  scenario: textFlag("FILE", SINGLE_SCENARIO_COMMANDS)`Scenario or plan saved as JSON. Flags override its values.`,
+  cluster: textFlag("FILE...", SINGLE_SCENARIO_COMMANDS)`
     Usage snapshot of a running management cluster (see "headroom cluster --help"). It supplies the fleet size, existing nodes
     and measured usage. Several snapshots, or a directory of them, also supply the growth rate. A scenario file and
     flags override these values.`,
-  madeBy: text("FILE", "verify")`
+  madeBy: textFlag("FILE", "verify")`
     Scenario or plan that the cluster was deployed from. The report lists the differences and their likely causes.`,
-  book: text("FILE", PRICED)`Custom price book as a CSV or Excel file, in the format that the Cost page exports.`,
-  confirmPrices: readBy(splitList, "LIST", `${OF_ONE_PLAN} compare`)`
+  book: textFlag(
+    "FILE",
+    PRICED_COMMANDS
+  )`Custom price book as a CSV or Excel file, in the format that the Cost page exports.`,
+  confirmPrices: defineFlag(splitList, "LIST", `${SINGLE_SCENARIO_COMMANDS} compare`)`
     Suppress the warning for custom prices that differ from the built-in price by a factor of 100 or more.
     Accepts price IDs or "all".`,
   format: {
-    ...choice("FORMAT", formats)`Output format.`,
+    ...choiceFlag("FORMAT", formats)`Output format.`,
     helpByCommand: {
       plan: `Output format. Use bom for a summary BOM, csv for a detailed BOM, or order for a purchase list. All three
         are written as CSV.`
     }
   },
-  details: toggle("plan")`
+  details: switchFlag("plan")`
     Add the action plan, per-node requirements, optional tiers, cost breakdown, all limits, quotas and notes. Implies
     --format table.`,
-  rows: choice("NAME", rows)`Table to export. Implies --format csv.`,
+  rows: choiceFlag("NAME", rowTables)`Table to export. Implies --format csv.`,
   failOn: {
-    ...readBy(readFailOn, "LIST", "plan compare grow verify")`
+    ...defineFlag(readFailOn, "LIST", "plan compare grow verify")`
       Exit with status 3 if the plan meets any of these comma-separated conditions. ((conditions))`,
     helpByCommand: {
       compare: "Exit with status 3 if the last scenario meets any of these comma-separated conditions. ((conditions))",
@@ -98,80 +112,90 @@ export const flags = {
         "Comma-separated conditions that cause exit status 3. By default, any missed performance target does. ((conditions))"
     }
   },
-  today: readBy(readDay, "DATE", "plan compare grow config verify")`
+  today: defineFlag(readFullDate, "DATE", "plan compare grow config verify")`
     Date to plan from, such as 2027-01-31. Orders due earlier are marked late. Default: the current date.`,
-  neededBy: readBy(readDay, "DATE", "plan")`
+  neededBy: defineFlag(readFullDate, "DATE", "plan")`
     Date by which the hardware must be delivered. Implies --format order. Default: the earliest possible date.`,
   out: {
-    ...text("PATH", "config sweep prices")`Output file. It must not exist unless you add --force.`,
+    ...textFlag("PATH", "config sweep prices")`Output file. It must not exist unless you add --force.`,
     helpByCommand: {config: "Output directory. It must be empty unless you add --force."}
   },
   force: {
-    ...toggle("config sweep prices")`Overwrite the output file.`,
+    ...switchFlag("config sweep prices")`Overwrite the output file.`,
     helpByCommand: {
       config:
         "Overwrite generated files in the output directory. Your settings in values.sh and any files that you added are kept."
     }
   },
-  with: readBy(readNames, "NAME,...", "config")`
+  with: defineFlag(readNames, "NAME,...", "config")`
     Optional files to add. The files that your plan requires are always generated. ((parts))`,
-  diff: text(
+  diff: textFlag(
     "DIR",
     "config"
   )`Directory previously written by --out. Prints the lines that would change, and writes nothing.`,
-  check: text("FILE", "config")`
+  check: textFlag("FILE", "config")`
     Validate the component flags in a manifest, flag list, patch, Helm values file, systemd unit, script, or kubeadm,
     RKE2 or k3s configuration (up to 64 MB). Exits with status 3 if a flag is invalid, or 4 if none is recognized.`,
-  etcdVersion: text("VERSION", "config")`etcd minor version, such as v3.5. Default: ((etcd)).`,
-  kubernetesVersion: text("VERSION", "config")`Kubernetes minor version, such as v1.33. Default: ((kubernetes)).`,
-  fio: text("FILE...", "verify")`JSON output of fio from one or more nodes. Repeat the flag for each file.`,
-  prometheus: text("FILE...", "verify")`
+  etcdVersion: textFlag("VERSION", "config")`etcd minor version, such as v3.5. Default: ((etcd)).`,
+  kubernetesVersion: textFlag("VERSION", "config")`Kubernetes minor version, such as v1.33. Default: ((kubernetes)).`,
+  fio: textFlag("FILE...", "verify")`JSON output of fio from one or more nodes. Repeat the flag for each file.`,
+  prometheus: textFlag("FILE...", "verify")`
     Query results from the "--print promql" script, or one result in a file named after its query ID, such as
     etcd-size.json.`,
-  objects: text("FILE...", "verify")`Cluster API objects, as listed by kubectl or by the "--print kubectl" script.`,
+  objects: textFlag("FILE...", "verify")`Cluster API objects, as listed by kubectl or by the "--print kubectl" script.`,
   managementCluster: {
-    ...text("ID", "verify config")`Management cluster that was measured, such as mc2. Default: the largest.`,
+    ...textFlag("ID", "verify config")`Management cluster that was measured, such as mc2. Default: the largest.`,
     helpByCommand: {config: "Management cluster to configure, such as mc2. Default: the largest."}
   },
   print: {
-    ...choice("TOOL", scripts)`Print the command or script that collects the measurements.`,
+    ...choiceFlag("TOOL", scripts)`Print the command or script that collects the measurements.`,
     helpByCommand: {cluster: "Print the script that collects the usage snapshot."}
   },
-  growth: text("FILE", OF_ONE_PLAN)`JSON file with growth settings only. Flags override its values.`,
-  step: readBy(readStep, "N", OF_ONE_PLAN)`Alias for --purchase-months. Takes precedence if both are set.`,
+  growth: textFlag("FILE", SINGLE_SCENARIO_COMMANDS)`JSON file with growth settings only. Flags override its values.`,
+  step: defineFlag(
+    readStep,
+    "N",
+    SINGLE_SCENARIO_COMMANDS
+  )`Alias for --purchase-months. Takes precedence if both are set.`,
   uncertain: {
-    ...readBy(readMarks, "LIST", "risk grow")`Comma-separated ranges for uncertain parameters. ((ranges))`,
+    ...defineFlag(
+      readUncertainRanges,
+      "LIST",
+      "risk grow"
+    )`Comma-separated ranges for uncertain parameters. ((ranges))`,
     helpByCommand: {
       grow: `Comma-separated ranges for uncertain parameters, including growth settings such as growth/clustersPercent.
         If you set --uncertain, --draws or --seed, the forecast includes P10 to P90 ranges and the probability of
         exceeding each limit. ((ranges))`
     }
   },
-  draws: readBy(readDraws, "N", "risk grow")`Number of simulations. Default: ((draws)).`,
-  seed: readBy(readSeed, "N", "risk grow")`Random seed. The same seed gives the same results. Default: ((seed)).`,
-  outcome: readBy(readOutcome, "NAME", "risk")`
+  draws: defineFlag(readDraws, "N", "risk grow")`Number of simulations. Default: ((draws)).`,
+  seed: defineFlag(readSeed, "N", "risk grow")`Random seed. The same seed gives the same results. Default: ((seed)).`,
+  outcome: defineFlag(readOutcome, "NAME", "risk")`
     Result to run the sensitivity analysis on. Values: ((riskOutcomes)), or limit/ID such as limit/etcd-db. Default:
     month (the amortized monthly cost).`,
-  regionsCount: text("RANGE", "sweep")`Number of equally sized regions, such as 1..5.`,
-  shard: readBy(parseShard, "I/N", "sweep")`
+  regionsCount: textFlag("RANGE", "sweep")`Number of equally sized regions, such as 1..5.`,
+  shard: defineFlag(parseShard, "I/N", "sweep")`
     Run only shard I of N, counting from 1. Concatenate the shards in order to get the full sweep.`,
-  parquet: toggle("sweep")`Also write a Parquet file next to the --out file. Requires the @duckdb/node-api package.`,
-  job: text("N", "sweep")`Print a Kubernetes Indexed Job that runs the sweep in N shards. Requires --image.`,
-  image: text("IMAGE", "sweep")`
+  parquet: switchFlag(
+    "sweep"
+  )`Also write a Parquet file next to the --out file. Requires the @duckdb/node-api package.`,
+  job: textFlag("N", "sweep")`Print a Kubernetes Indexed Job that runs the sweep in N shards. Requires --image.`,
+  image: textFlag("IMAGE", "sweep")`
     Container image for the Job. Its working directory must contain the Headroom repository and its dependencies.`,
-  claim: text("NAME", "sweep")`PersistentVolumeClaim that the Job writes to. Default: headroom-sweep.`,
-  parallelism: text("N", "sweep")`Number of shards that the Job runs concurrently. Default: all.`,
-  cloud: choice("CLOUD", {prices: listedClouds})`Cloud provider.`,
-  region: readBy(readNames, "LIST", "prices")`Cloud regions, such as westeurope,northeurope.`,
-  from: readBy(
+  claim: textFlag("NAME", "sweep")`PersistentVolumeClaim that the Job writes to. Default: headroom-sweep.`,
+  parallelism: textFlag("N", "sweep")`Number of shards that the Job runs concurrently. Default: all.`,
+  cloud: choiceFlag("CLOUD", {prices: listedClouds})`Cloud provider.`,
+  region: defineFlag(readNames, "LIST", "prices")`Cloud regions, such as westeurope,northeurope.`,
+  from: defineFlag(
     readAddress,
     "URL",
     "prices"
   )`URL of the price list, such as a mirror. Default: the provider's public API.`,
-  keyFile: text("FILE", "prices")`File that contains an API key. Required for Google Cloud.`,
-  port: readBy(readPort, "N", "serve")`Port to listen on. Default: 3000.`,
-  host: text("NAME", "serve")`Address to listen on. Default: 127.0.0.1, which accepts only local connections.`,
-  help: toggle(commands.join(" "))`Show this help.`
+  keyFile: textFlag("FILE", "prices")`File that contains an API key. Required for Google Cloud.`,
+  port: defineFlag(readPort, "N", "serve")`Port to listen on. Default: 3000.`,
+  host: textFlag("NAME", "serve")`Address to listen on. Default: 127.0.0.1, which accepts only local connections.`,
+  help: switchFlag(commands.join(" "))`Show this help.`
 } satisfies Record<string, Flag>;
 
 /** Returns the default format of a command when standard output is a terminal, or undefined if it has no formats. */
@@ -182,23 +206,23 @@ export function terminalFormat(command: string): string | undefined {
 
 export type FlagKey = keyof typeof flags;
 
-/** @throws Error whose message stands after the name of a flag */
-export function oneOf<Word extends string>(words: readonly Word[], given: string): Word {
-  return optionNamed(given, words) ?? throwInvalidValue(`must be one of ${words.join(", ")}`, given);
+/** Returns the option that the user's text names, or throws an Error that lists the valid options. */
+export function oneOf<Word extends string>(options: readonly Word[], given: string): Word {
+  return optionNamed(given, options) ?? throwInvalidValue(`must be one of ${options.join(", ")}`, given);
 }
 
 function readNames(given: string): string[] {
   return [...new Set(given.split(/[\s,;]+/).filter(Boolean))];
 }
 
-function readDay(given: string): string {
-  const takes = "must be a date such as 2027-01-31";
-  const read = readDate(given, {takes});
-  if ("problem" in read) throw new Error(read.problem);
-  return read.date.length < "2027-01-31".length ? throwInvalidValue(takes, given) : read.date;
+function readFullDate(given: string): string {
+  const expectation = "must be a date such as 2027-01-31";
+  const parsed = readDate(given, {takes: expectation});
+  if ("problem" in parsed) throw new Error(parsed.problem);
+  return parsed.date.length < "2027-01-31".length ? throwInvalidValue(expectation, given) : parsed.date;
 }
 
-function readStep(given: string) {
+function readStep(given: string): number | "auto" {
   return valueOrThrow(parseField({...fields.purchaseMonths, default: "auto"}, given)) as number | "auto";
 }
 
@@ -207,42 +231,46 @@ function readPort(given: string): number {
 }
 
 function readAddress(given: string): string {
-  const isOfWeb = URL.canParse(given) && ["http:", "https:"].includes(new URL(given).protocol);
-  return isOfWeb ? given : throwInvalidValue("must be a URL such as https://example.org/prices", given);
+  const isHttp = URL.canParse(given) && ["http:", "https:"].includes(new URL(given).protocol);
+  return isHttp ? given : throwInvalidValue("must be a URL such as https://example.org/prices", given);
 }
 
 function readOutcome(given: string) {
   if (given.startsWith("limit/")) return given as `limit/${string}`;
-  const takes = `must be one of ${riskOutcomes.join(", ")} or limit/ID, such as limit/etcd-db`;
-  return optionNamed(given, riskOutcomes) ?? throwInvalidValue(takes, given);
+  const expectation = `must be one of ${riskOutcomes.join(", ")} or limit/ID, such as limit/etcd-db`;
+  return optionNamed(given, riskOutcomes) ?? throwInvalidValue(expectation, given);
 }
 
-function readMarks(given: string): UserSpreads {
-  const marks = new Map<string, Distribution>();
-  for (const part of given.split(/[,;](?=[^,;=]*=)/).filter((one) => one.trim())) {
-    const [id = "", ...value] = part.split("=").map((side) => side.trim());
-    const read = parseSpread(value.join("="), id);
-    if ("problem" in read) throw new Error(`${id} ${read.problem}`);
-    if (marks.has(id)) throw new Error(`${id} is specified twice`);
-    marks.set(id, read.spread);
+/** Parses the value of --uncertain, a list of ID=RANGE pairs. */
+function readUncertainRanges(given: string): UserSpreads {
+  const ranges = new Map<string, Distribution>();
+  for (const pair of given.split(/[,;](?=[^,;=]*=)/).filter((entry) => entry.trim())) {
+    const [id = "", ...value] = pair.split("=").map((side) => side.trim());
+    const parsed = parseSpread(value.join("="), id);
+    if ("problem" in parsed) throw new Error(`${id} ${parsed.problem}`);
+    if (ranges.has(id)) throw new Error(`${id} is specified twice`);
+    ranges.set(id, parsed.spread);
   }
-  return Object.fromEntries(marks);
+  return Object.fromEntries(ranges);
 }
 
-/** What a plan shall not be: over a limit of a class or of a harder one, over a quota, or dearer than so much. */
+/** These are the parsed conditions of --fail-on. The command exits with status 3 if the plan meets any of them. */
 export interface FailOn {
+  /** The plan fails if it exceeds a limit of this class or of a stricter class. */
   readonly limit?: LimitClass;
   readonly quota?: true;
   readonly usdPerMonth?: number;
 }
 
 function readFailOn(given: string): FailOn {
-  const takes = 'must be hard, soft, policy, quota or a monthly cost limit in USD, such as "cost>50000"';
-  const conditions = given.split(/,(?!\d)/).map((part): FailOn => {
-    const word = optionNamed(part.trim(), [...limitClasses, "quota"]);
+  const expectation = 'must be hard, soft, policy, quota or a monthly cost limit in USD, such as "cost>50000"';
+  const conditions = given.split(/,(?!\d)/).map((condition): FailOn => {
+    const word = optionNamed(condition.trim(), [...limitClasses, "quota"]);
     if (word) return word === "quota" ? {quota: true} : {limit: word};
-    const usd = /^cost\s*>(.+)$/i.exec(part.trim())?.[1] ?? throwInvalidValue(takes, given);
-    return {usdPerMonth: valueOrThrow(readNumber(usd, {min: 0, unit: "USD/month", written: "program", takes}))};
+    const usd = /^cost\s*>(.+)$/i.exec(condition.trim())?.[1] ?? throwInvalidValue(expectation, given);
+    return {
+      usdPerMonth: valueOrThrow(readNumber(usd, {min: 0, unit: "USD/month", written: "program", takes: expectation}))
+    };
   });
   return Object.assign({}, ...conditions);
 }

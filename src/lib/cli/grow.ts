@@ -1,3 +1,5 @@
+// Implements `headroom grow`, which forecasts hardware, purchases and cost month by month.
+
 import type {Catalog} from "../catalog/tables.js";
 import {growthCsv, growthJson, growthRiskText, growthText, paymentsCsv, purchasesCsv} from "../export/growth.js";
 import {fromFirstMilestone, type Growth, isGrowing} from "../growth/fleet.js";
@@ -18,66 +20,78 @@ import {failedChecks} from "./exit-codes.js";
 import {type Answer, type Files, json} from "./files.js";
 import {type Call, pricedScenario, uncertaintyOf} from "./inputs.js";
 
+/** Runs `headroom grow`, and checks the --fail-on conditions against every month of the forecast. */
 export async function grow(call: Call): Promise<Answer> {
   const {command, files, today} = call;
   const {input: scenario, catalog} = await pricedScenario(call);
   const input = fromFirstMilestone(scenario, today);
   if (input.mode === "milestones" && !input.milestones?.length)
     throw new Error("--mode milestones requires at least one milestone, such as --milestones 2027-06:400:8000");
-  const ahead = forecastGrowth(input, catalog, today);
-  for (const sentence of unusedFlags(command, ahead.growth)) files.say(sentence);
-  const [now] = ahead.months;
-  if (now) await sayOfNodes(now.plan, catalog, files, ahead);
+
+  const forecast = forecastGrowth(input, catalog, today);
+  for (const sentence of describeUnusedFlags(command, forecast.growth)) files.say(sentence);
+  const [firstMonth] = forecast.months;
+  if (firstMonth) await sayOfNodes(firstMonth.plan, catalog, files, forecast);
+
   const link = formatLink(input, catalog);
-  return {output: growOutput(command, ahead, link), over: failedChecks(ahead.months, catalog, call)};
+  return {output: formatGrowOutput(command, forecast, link), over: failedChecks(forecast.months, catalog, call)};
 }
 
-function growOutput(command: Command, ahead: GrowthForecast, link: string): string {
+/** Formats the forecast. It includes a simulation if --uncertain, --draws or --seed is set. */
+function formatGrowOutput(command: Command, forecast: GrowthForecast, link: string): string {
   const {format, rows, uncertain, draws, seed} = command;
-  const {growth, months, catalog} = ahead;
+  const {growth, months, catalog} = forecast;
   const parameters = () => [
     ...parametersOf(plan(growth.scenario, catalog), catalog, {}),
     ...growthParameters(growth, {})
   ];
   const uncertainty = (uncertain ?? draws ?? seed) === undefined ? undefined : uncertaintyOf(command, parameters());
-  const drawn = uncertainty && growthRisk(growth, catalog, uncertainty);
-  const risk = drawn && {...drawn, bands: withIdleCost(drawn.bands, months)};
-  if (format === "json") return json({...growthJson(ahead, catalog), risk});
+  const simulation = uncertainty && growthRisk(growth, catalog, uncertainty);
+  const risk = simulation && {...simulation, bands: withIdleCost(simulation.bands, months)};
+
+  if (format === "json") return json({...growthJson(forecast, catalog), risk});
   if (format === "table")
-    return `${growthText(ahead, catalog, budgetOf(ahead, uncertainty))}${risk ? `\n\n${growthRiskText(risk, ahead, catalog)}` : ""}\n`;
-  if (rows === "months") return growthCsv(ahead, catalog, link, risk?.bands);
-  return (rows === "purchases" ? purchasesCsv : paymentsCsv)(ahead, catalog, link);
+    return `${growthText(forecast, catalog, budgetOf(forecast, uncertainty))}${risk ? `\n\n${growthRiskText(risk, forecast, catalog)}` : ""}\n`;
+  if (rows === "months") return growthCsv(forecast, catalog, link, risk?.bands);
+  return (rows === "purchases" ? purchasesCsv : paymentsCsv)(forecast, catalog, link);
 }
 
-/** What flags change nothing, and what counts in their place: a sentence each. */
-function unusedFlags({input, step}: Command, {settings: {mode, milestones}, scenario, start}: Growth): string[] {
+/** Returns warnings about flags that have no effect, each with the reason. */
+function describeUnusedFlags(
+  {input, step}: Command,
+  {settings: {mode, milestones}, scenario, start}: Growth
+): string[] {
   const [first] = milestones;
-  const given = (isUnused: (key: string) => boolean) =>
+  const findFlags = (isUnused: (key: string) => boolean) =>
     Object.keys({...input, ...(step && {step})}).flatMap((key) => (isUnused(key) ? `--${flagOf(key)}` : []));
-  const changeNothing = (flags: string[], why: string) =>
-    flags.length ? [`${formatList(flags)} ${flags.length === 1 ? "has" : "have"} no effect ${why}`] : [];
+  const warnNoEffect = (flags: string[], reason: string) =>
+    flags.length ? [`${formatList(flags)} ${flags.length === 1 ? "has" : "have"} no effect ${reason}`] : [];
+
   const isReplaced = mode === "milestones" && first !== undefined && first.date <= start;
-  const ofFleet = given((key) => isReplaced && ["clusters", "machines"].includes(key));
-  const ofOtherModes = given((key) => isOfMode(key) && !fieldsOfMode[mode].includes(key));
-  const ofHardware = given(
+  const fleetSizeFlags = findFlags((key) => isReplaced && ["clusters", "machines"].includes(key));
+  const otherModeFlags = findFlags((key) => isOfMode(key) && !fieldsOfMode[mode].includes(key));
+  const leadTimeFlags = findFlags(
     (key) => scenario.priceBook !== "onprem" && ["leadMonths", "leadDays", "startsOnDelivery", "step"].includes(key)
   );
-  const replaced = `the first milestone (${first?.date}) is on or before the start date (${start})`;
+
+  const overrideReason = `the first milestone (${first?.date}) is on or before the start date (${start})`;
   return [
-    ...(ofFleet.length ? [`the milestones override ${formatList(ofFleet)} because ${replaced}`] : []),
-    ...changeNothing(ofOtherModes, `with --mode ${mode}`),
-    ...changeNothing(ofHardware, "with a cloud price book")
+    ...(fleetSizeFlags.length
+      ? [`the milestones override ${formatList(fleetSizeFlags)} because ${overrideReason}`]
+      : []),
+    ...warnNoEffect(otherModeFlags, `with --mode ${mode}`),
+    ...warnNoEffect(leadTimeFlags, "with a cloud price book")
   ];
 }
 
-/** Whether the nodes that a scenario says one has are enough, and until when. */
+/** Prints whether the scenario's existing nodes are sufficient, and until when. Prints nothing if it lists none. */
 export async function sayOfNodes(
-  planned: Plan,
+  currentPlan: Plan,
   catalog: Catalog,
   {say, today}: Pick<Files, "say" | "today">,
-  ahead = isGrowing(planned.scenario) ? forecastGrowth(planned.scenario, catalog, today) : undefined
+  forecast = isGrowing(currentPlan.scenario) ? forecastGrowth(currentPlan.scenario, catalog, today) : undefined
 ): Promise<void> {
-  if (!ownNodesOf(planned.scenario).length) return;
+  if (!ownNodesOf(currentPlan.scenario).length) return;
   const {nodesVerdict} = await import("../growth/existing-node-check.js");
-  say(nodesVerdict(planned, catalog, ahead && forecastHeadroom(ahead)).sentence);
+  say(nodesVerdict(currentPlan, catalog, forecast && forecastHeadroom(forecast)).sentence);
 }

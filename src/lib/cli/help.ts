@@ -1,4 +1,4 @@
-/** Builds the help text from data/text/help.txt, the flag table and the scenario fields. */
+// Builds the help text from data/text/help.txt, the flag table and the scenario fields.
 
 import {MOST_COMPARED} from "../compare/comparison.js";
 import {parts} from "../operations/config/parts.js";
@@ -17,7 +17,7 @@ type Key = FlagKey | FieldKey;
 
 const fleetFlags: readonly Key[] = ["clusters", "machines", "provider", "platform", "regions", "scenario"];
 
-/** The flags that each command lists first. */
+/** The help of each command lists these flags first. */
 const commonFlags: Readonly<Record<string, readonly Key[]>> = {
   plan: [...fleetFlags, "growthPercent", "centraliseMetrics", "format", "details", "failOn"],
   grow: [...fleetFlags, "growthPercent", "to", "by", "horizon", "format", "rows", "failOn"],
@@ -33,22 +33,23 @@ const commonFlags: Readonly<Record<string, readonly Key[]>> = {
   serve: ["port", "host", ...fleetFlags]
 };
 
-/** What the help adds to a setting's description, which it shares with the site. */
+/** The CLI help appends these notes to the setting descriptions that it shares with the site. */
 const commandLineNotes: Readonly<Partial<Record<FieldKey, string>>> = {
   clustersPercent:
     "Set the period with --per. For an annual rate, you can use --growth-percent instead, which takes precedence.",
   ownHosts: "usedPercent is the utilization of memory, disk and CPU. Set cpuPercent if CPU utilization differs."
 };
 
-/** Replaces the description of a setting if the site's text does not apply to the CLI. */
+/** These descriptions replace the site's text for settings where that text does not apply to the CLI. */
 const commandLineHelp: Readonly<Partial<Record<FieldKey, string>>> = {
   ownBook: "Name of a price book imported on the site. To load a price book in the CLI, use --price-file."
 };
 
-/** The column at which flag descriptions start. */
+/** Flag descriptions start at this column. */
 const DESCRIPTION_COLUMN = 32;
 
-const places = {
+/** These values replace the ((placeholders)) in the help text. */
+const placeholders = {
   ...defaultWords,
   parts: ["", "all: All optional files.", ...parts.map(({name, about}) => `${name}: ${about}.`)].join("\n"),
   riskOutcomes: riskOutcomes.join(", "),
@@ -79,11 +80,11 @@ const places = {
  */
 export function helpText(template: string, command?: string): string {
   const [overview = "", ...sections] = template.split(/^== /m);
-  if (command === undefined) return renderTextTemplate(overview, places);
+  if (command === undefined) return renderTextTemplate(overview, placeholders);
 
-  const text = sections.find((one) => one.startsWith(`${command}\n`));
+  const text = sections.find((candidate) => candidate.startsWith(`${command}\n`));
   if (text === undefined) throw new Error(`data/text/help.txt has no section for ${command}`);
-  return renderTextTemplate(text.slice(command.length + 1), {...places, flags: describeFlags(command)});
+  return renderTextTemplate(text.slice(command.length + 1), {...placeholders, flags: describeFlags(command)});
 }
 
 /** Returns the help of every command, followed by the overview. */
@@ -94,30 +95,31 @@ export function allHelpText(template: string): string {
 /** Lists the flags of a command: the common ones, its other flags, and then the scenario fields by group. */
 function describeFlags(command: string): string {
   const common = commonFlags[command] ?? [];
-  const list = (title: string, keys: readonly Key[]) => section(title, ...keys.map((key) => describe(key, command)));
+  const list = (title: string, keys: readonly Key[]) =>
+    section(title, ...keys.map((key) => formatFlagHelp(key, command)));
 
   // The cluster command tolerates scenario flags, but they have no effect on its script.
   if (command === "cluster") return list("Flags", common);
 
   const isOther = (key: Key) => !common.includes(key);
-  const own = (Object.keys(flags) as FlagKey[]).filter((key) => flags[key].commands.includes(command));
+  const commandFlagKeys = (Object.keys(flags) as FlagKey[]).filter((key) => flags[key].commands.includes(command));
   const fieldGroups = command === "prices" ? [] : groups;
   return paragraphs(
     list("Common flags", common),
-    list("Other flags", own.filter(isOther)),
+    list("Other flags", commandFlagKeys.filter(isOther)),
     ...fieldGroups.map((group) => list(`Scenario flags (${group})`, fieldsOf(group).filter(isOther))),
     'Use - as a FILE to read standard input. Run "headroom --help" to see the exit codes.'
   );
 }
 
-/** What the help says about a flag. */
-interface Entry {
-  /** The placeholder for its value, or "" if it takes none. */
+/** A help entry holds the text that is printed for one flag. */
+interface HelpEntry {
+  /** The flag's value is shown as this placeholder, which is "" if the flag has no value. */
   readonly value: string;
   readonly sentences: readonly (string | false | undefined)[];
 }
 
-function describe(key: Key, command: string): string {
+function formatFlagHelp(key: Key, command: string): string {
   const released = flagOf(key);
   const name = standardFlag(released);
   const {value, sentences} = isField(key) ? fieldEntry(key) : flagEntry(flags[key], command);
@@ -133,16 +135,16 @@ function isField(key: Key): key is FieldKey {
   return fieldKeys.some((field) => field === key);
 }
 
-function flagEntry(flag: Flag, command: string): Entry {
-  const help = renderTextTemplate(joinLines(flag.helpByCommand?.[command] ?? flag.help), places).trimEnd();
-  const words = flag.words?.[command];
+function flagEntry(flag: Flag, command: string): HelpEntry {
+  const help = renderTextTemplate(joinLines(flag.helpByCommand?.[command] ?? flag.help), placeholders).trimEnd();
+  const options = flag.words?.[command];
   return {
     value: flag.value,
     sentences: [
       help,
-      words && listValues(words),
+      options && listValues(options),
       flag === flags.format && describeDefaultFormat(command),
-      flag === flags.rows && `Default: ${words?.[0]}.`
+      flag === flags.rows && `Default: ${options?.[0]}.`
     ]
   };
 }
@@ -153,7 +155,7 @@ function describeDefaultFormat(command: string): string {
   return atTerminal === piped ? `Default: ${piped}.` : `Default: ${atTerminal} in a terminal, otherwise ${piped}.`;
 }
 
-function fieldEntry(key: FieldKey): Entry {
+function fieldEntry(key: FieldKey): HelpEntry {
   const field: Field = fields[key];
   const {value, sentences} = describeValues(field, flagOf(key));
   const note = key === "provider" ? describeManagedServices() : commandLineNotes[key];
@@ -166,8 +168,8 @@ function describeManagedServices(): string {
 }
 
 /** Describes the values that a scenario field accepts, and its default. */
-function describeValues(field: Field, flag: string): Entry {
-  const entry = (value: string, ...sentences: Entry["sentences"]): Entry => ({value, sentences});
+function describeValues(field: Field, flag: string): HelpEntry {
+  const entry = (value: string, ...sentences: HelpEntry["sentences"]): HelpEntry => ({value, sentences});
   const byDefault = (value: unknown) => keepTogether(`Default: ${value}.`);
 
   switch (field.type) {
@@ -180,7 +182,7 @@ function describeValues(field: Field, flag: string): Entry {
     case "choice":
       return entry(
         "NAME",
-        listValues(field.options.map((one) => nameOption(one, field, flag))),
+        listValues(field.options.map((option) => nameOption(option, field, flag))),
         byDefault(standardValue(flag, field.default))
       );
     case "text":
@@ -221,9 +223,9 @@ function describeRange(field: NumberField): string {
 }
 
 /** Returns an option as the user types it, with its label on the site if the two differ: "demand (Calculated)". */
-function nameOption(option: string, {words}: ChoiceField, flag: string): string {
+function nameOption(option: string, {words: labels}: ChoiceField, flag: string): string {
   const name = standardValue(flag, option);
-  const label = words?.[option];
+  const label = labels?.[option];
   const letters = (text: string) => text.toLowerCase().replace(/[^a-z\d]/g, "");
   return label && name === option && !letters(label).includes(letters(name))
     ? `${name} (${label.replace(/^Hosted \((.*)\)$/, "$1").replace(/ \((.*)\)$/, ", $1")})`

@@ -1,3 +1,5 @@
+// Formats the output of `headroom layouts`.
+
 import type {Catalog} from "../catalog/tables.js";
 import {mostDown} from "../failure/messages.js";
 import {adviceFor} from "../layout/advice.js";
@@ -19,15 +21,20 @@ const layoutNames = {
   hierarchical: "Hierarchical"
 } as const;
 
-/** What the page Layouts says: the advice with its reasons, the order of upgrades, and every layout with its cost. */
+/** Formats the layout recommendation, the upgrade order and the cost of every layout, as JSON or a terminal report. */
 export function layoutsOutput(input: ScenarioInput, catalog: Catalog, format: string | undefined): string {
   const options = layoutsOf(input, catalog);
   const current = options.find(({isCurrent}) => isCurrent)?.plan;
   const advice = adviceFor(input, catalog);
   const upgrades = current ? upgradeOrder(current, catalog) : [];
   const costs = costDifferences(options, catalog);
+
   const layouts = options.map(({id, isCurrent, hypothetical, plan, losses}) => ({
-    ...{id, isCurrent, hypothetical, name: layoutWords(plan, catalog).name, fault: rejectionReason(plan)},
+    id,
+    isCurrent,
+    hypothetical,
+    name: layoutWords(plan, catalog).name,
+    fault: rejectionReason(plan),
     managementClusters: plan.management.clusters,
     usdPerMonth: plan.cost?.month.plan ?? 0,
     apiServersLost: {
@@ -38,11 +45,11 @@ export function layoutsOutput(input: ScenarioInput, catalog: Catalog, format: st
   if (format === "json") return json({schema: "headroom.layouts/1", advice, upgrades, layouts, costs});
 
   const questions = advice.questions.map(({question, reason, answers}) => {
-    const given = answers.flatMap(({answer, instead}) => (instead ? [] : answer));
+    const currentAnswers = answers.flatMap(({answer, instead}) => (instead ? [] : answer));
     const alternatives = answers.flatMap(({answer, instead}) =>
-      instead ? wrap(`Alternative: ${answer} (${flagsOf(instead.changes)}). ${instead.outcome}.`, "  - ") : []
+      instead ? wrap(`Alternative: ${answer} (${formatAsFlags(instead.changes)}). ${instead.outcome}.`, "  - ") : []
     );
-    return [wrap(`${question} ${given.join("; ")}.`), wrap(reason, "  "), ...alternatives].join("\n");
+    return [wrap(`${question} ${currentAnswers.join("; ")}.`), wrap(reason, "  "), ...alternatives].join("\n");
   });
   const sites = advice.sites.map(({name, pull, reach}) =>
     section(name, bulletList([`Without a management cluster: ${pull}`, `With a management cluster: ${reach}`]))
@@ -88,9 +95,10 @@ export function layoutsOutput(input: ScenarioInput, catalog: Catalog, format: st
   return `${text}\n`;
 }
 
-function flagsOf({layout: _, managementClusters: __, ...changes}: ScenarioInput): string {
-  const quoted = (text: string) => (/^[\w%:,.@/=+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+/** Formats changed settings as shell-quoted flags, except for the layout and the management cluster count. */
+function formatAsFlags({layout: _, managementClusters: __, ...changes}: ScenarioInput): string {
+  const shellQuote = (text: string) => (/^[\w%:,.@/=+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
   return (Object.keys(changes) as FieldKey[])
-    .map((key) => keepTogether(formatFlag(key, quoted(fieldText(key, changes)))))
+    .map((key) => keepTogether(formatFlag(key, shellQuote(fieldText(key, changes)))))
     .join(" ");
 }

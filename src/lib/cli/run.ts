@@ -1,3 +1,5 @@
+// Dispatches a parsed command to its handler, and implements the plan, explain, compare and risk commands.
+
 import {buildBom} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type Compared, compareAll} from "../compare/compare.js";
@@ -6,9 +8,10 @@ import {changeMarkdown, compareCsv} from "../export/compare.js";
 import {compareReport} from "../export/compare-text.js";
 import {orderCsv} from "../export/order.js";
 import {billCsv, planFileText} from "../export/plan.js";
+import {planText} from "../export/plan-text.js";
 import {parametersCsv, riskCsv, tornadoCsv} from "../export/risk.js";
 import {riskReport} from "../export/risk-text.js";
-import {explanationJson, explanationText, planText} from "../export/terminal.js";
+import {explanationJson, explanationText} from "../export/terminal.js";
 import {summarizeGrowth} from "../growth/actions.js";
 import {forecastGrowth} from "../growth/forecast.js";
 import {findAddedPurchase} from "../growth/money.js";
@@ -27,12 +30,12 @@ import {type Answer, type Files, json, type Result} from "./files.js";
 import {grow, sayOfNodes} from "./grow.js";
 import {type Call, callOf, pricedScenario, readScenario, scenarioOf, uncertaintyOf} from "./inputs.js";
 
-/** What only some commands need is loaded with them, so that a plan does not wait for it. */
-const runners: Readonly<Record<string, (call: Call) => Promise<Answer>>> = {
-  plan: planCommand,
-  compare,
-  explain,
-  risk,
+/** Each command has one handler. Less common handlers are imported on demand, so that `plan` starts quickly. */
+const handlers: Readonly<Record<string, (call: Call) => Promise<Answer>>> = {
+  plan: runPlan,
+  compare: runCompare,
+  explain: runExplain,
+  risk: runRisk,
   grow,
   sweep: async (call) => (await import("./sweep.js")).sweep(call),
   async layouts(call) {
@@ -53,20 +56,29 @@ const runners: Readonly<Record<string, (call: Call) => Promise<Answer>>> = {
   }
 };
 
-/** @throws Error with one line that names the file or flag and what it takes */
+/**
+ * Runs a parsed command and returns its output.
+ *
+ * @throws Error with a one-line message that names the invalid file or flag and the values it accepts.
+ */
 export async function run(command: Command, catalog: Catalog, files: Files): Promise<Result> {
-  return {output: "", over: "", ...(await runners[command.name]?.(await callOf(command, catalog, files)))};
+  return {output: "", over: "", ...(await handlers[command.name]?.(await callOf(command, catalog, files)))};
 }
 
-async function planCommand(call: Call): Promise<Answer> {
+async function runPlan(call: Call): Promise<Answer> {
   const {input, catalog} = await pricedScenario(call);
   const planned = plan(input, catalog);
   await sayOfNodes(planned, catalog, call.files);
-  const over = failedChecks([{plan: planned}], catalog, call);
-  return {output: planOutput(planned, input, catalog, call), over};
+  const failure = failedChecks([{plan: planned}], catalog, call);
+  return {output: formatPlanOutput(planned, input, catalog, call), over: failure};
 }
 
-function planOutput(planned: Plan, input: ScenarioInput, catalog: Catalog, {command, files, today}: Call): string {
+function formatPlanOutput(
+  planned: Plan,
+  input: ScenarioInput,
+  catalog: Catalog,
+  {command, files, today}: Call
+): string {
   const {format, neededBy, details} = command;
   if (format === "json") return planFileText(planned, catalog, costInterval(planned, catalog), today);
   if (format === "csv") return billCsv(planned, catalog, formatLink(input, catalog), costInterval(planned, catalog));
@@ -74,54 +86,68 @@ function planOutput(planned: Plan, input: ScenarioInput, catalog: Catalog, {comm
     const addedPurchase = findAddedPurchase(planned, forecastGrowth(input, catalog, today).money);
     return bomCsv(buildBom(planned, {addedPurchase}));
   }
-  const years = budgeted(input, catalog, today);
-  if (format === "order") return orderCsv(planned, catalog, files.operations.orders, years, neededBy);
-  return `${planText(planned, catalog, years, {details})}\n`;
+  const forecast = budgeted(input, catalog, today);
+  if (format === "order") return orderCsv(planned, catalog, files.operations.orders, forecast, neededBy);
+  return `${planText(planned, catalog, forecast, {details})}\n`;
 }
 
-async function explain(call: Call): Promise<Answer> {
+async function runExplain(call: Call): Promise<Answer> {
   const {input, catalog} = await pricedScenario(call);
   const explanation = explainOption(plan(input, catalog), catalog, call.command.words[0] ?? "");
   const text = call.command.format === "json" ? explanationJson(explanation) : explanationText(explanation, catalog);
   return {output: `${text}\n`};
 }
 
-async function compare(call: Call): Promise<Answer> {
+async function runCompare(call: Call): Promise<Answer> {
   const {command, catalog, today} = call;
   await call.rejectUnknownPrice(command.input);
+
   const plans: Compared[] = [];
   for (const file of command.words) {
     const saved = await readScenario(file, file, call);
     const input = call.withFlags(saved);
-    const priced = await call.withPrices(input);
-    const planned = plan(input, priced);
-    const [ahead, {money}] = [summarizeGrowth(planned.scenario, priced, today), forecastGrowth(input, priced, today)];
-    plans.push({name: saved.name || file, plan: planned, catalog: priced, money, ...(ahead && {ahead})});
+    const pricedCatalog = await call.withPrices(input);
+    const planned = plan(input, pricedCatalog);
+    const growthSummary = summarizeGrowth(planned.scenario, pricedCatalog, today);
+    const {money} = forecastGrowth(input, pricedCatalog, today);
+    plans.push({
+      name: saved.name || file,
+      plan: planned,
+      catalog: pricedCatalog,
+      money,
+      ...(growthSummary && {ahead: growthSummary})
+    });
   }
-  const over = failedChecks(plans.slice(-1), catalog, call);
-  if (command.format === "table") return {output: `${compareReport(plans)}\n`, over};
-  if (command.format === "markdown") return {output: changeMarkdown(plans, catalog) + failureMarkdown(over), over};
-  if (command.format === "csv") return {output: `${compareCsv(plans, catalog).trimEnd()}\n`, over};
+
+  const failure = failedChecks(plans.slice(-1), catalog, call);
+  if (command.format === "table") return {output: `${compareReport(plans)}\n`, over: failure};
+  if (command.format === "markdown")
+    return {output: changeMarkdown(plans, catalog) + failureMarkdown(failure), over: failure};
+  if (command.format === "csv") return {output: `${compareCsv(plans, catalog).trimEnd()}\n`, over: failure};
+
   const scenarios = plans.map(({name, plan}) => ({name, scenario: plan.scenario, cost: plan.cost?.month}));
-  return {output: json({schema: "headroom.compare/1", scenarios, rows: compareAll(plans)}), over};
+  return {output: json({schema: "headroom.compare/1", scenarios, rows: compareAll(plans)}), over: failure};
 }
 
-async function risk(call: Call): Promise<Answer> {
+async function runRisk(call: Call): Promise<Answer> {
   const {format, rows, outcome = "month"} = call.command;
   const {input, catalog} = await pricedScenario(call);
   const uncertainty = uncertaintyOf(call.command, parametersOf(plan(input, catalog), catalog, {}));
-  const drawn = riskOf(input, catalog, uncertainty);
-  const {plan: planned, parameters, limits, seed, draws, dataVersion} = drawn.risk;
-  const words = outcomesOf(drawn.risk).find((known) => known.outcome === outcome);
-  if (!words)
+  const simulation = riskOf(input, catalog, uncertainty);
+  const {plan: planned, parameters, limits, seed, draws, dataVersion} = simulation.risk;
+
+  const outcomeLabel = outcomesOf(simulation.risk).find((candidate) => candidate.outcome === outcome);
+  if (!outcomeLabel)
     throw new Error(`--outcome must be one of this plan's limits, such as limit/${limits[0]?.id}, got "${outcome}"`);
-  const answer = outcomeAnswer(outcome, drawn, endsOf(input, catalog, parameters));
-  const {bars: tornado, correlations} = answer;
-  if (format === "json") return {output: json({...drawn.risk, outcome, tornado, correlations})};
-  if (format === "table") return {output: `${riskReport(drawn.risk, answer, words, catalog)}\n`};
+  const sensitivity = outcomeAnswer(outcome, simulation, endsOf(input, catalog, parameters));
+  const {bars: tornado, correlations} = sensitivity;
+
+  if (format === "json") return {output: json({...simulation.risk, outcome, tornado, correlations})};
+  if (format === "table") return {output: `${riskReport(simulation.risk, sensitivity, outcomeLabel, catalog)}\n`};
+
   const permalink = formatLink(input, catalog);
   const origin = {seed, draws, scenario: planned.scenario.name, permalink, data_version: dataVersion};
-  if (rows === "results") return {output: riskCsv(drawn.risk, origin)};
-  if (rows === "tornado") return {output: tornadoCsv(answer, words, origin)};
+  if (rows === "results") return {output: riskCsv(simulation.risk, origin)};
+  if (rows === "tornado") return {output: tornadoCsv(sensitivity, outcomeLabel, origin)};
   return {output: parametersCsv(parametersOf(planned, catalog, uncertainty.marks), parameters, origin)};
 }
