@@ -1,4 +1,4 @@
-// Reads what Cluster API and its control plane take: for capi-runs.ts.
+// Reads the CPU, memory, request and storage metrics of Cluster API and its control plane.
 
 import {existsSync, writeFileSync} from "node:fs";
 import {cpus} from "node:os";
@@ -9,40 +9,47 @@ import type {ServerProcess} from "./processes.js";
 import {metricsAt, parseMetrics, processMemory, processTime, type Sample, sumOf} from "./readings.js";
 import type {CapiFigure} from "./schemas.js";
 
+/** A measurement is one quantity of one component, such as the CPU time of etcd. */
 export type Figure = Pick<CapiFigure, "of" | "quantity" | "value" | "unit">;
 
+/** These Cluster API managers are measured. The infrastructure provider is not, because it only simulates clusters. */
 export const managers = ["core", "kcp", "cabpk"] as const;
-type Part = "etcd" | "api-server" | "controller-manager" | (typeof managers)[number];
+type Component = "etcd" | "api-server" | "controller-manager" | (typeof managers)[number];
 
-/** The programs whose figures are written down; the provider is none of them, as it holds the workload clusters. */
-function partsOf({kubernetes: {etcd, apiServer, controllerManager}, clusterApi}: Laboratory) {
+/** Lists the measured processes. The infrastructure provider is excluded, because it hosts the workload clusters. */
+function listComponents({kubernetes: {etcd, apiServer, controllerManager}, clusterApi}: Laboratory) {
   const {core, kcp, cabpk} = clusterApi;
-  const parts = {etcd, "api-server": apiServer, "controller-manager": controllerManager, core, kcp, cabpk};
-  return Object.entries(parts) as [Part, ServerProcess][];
+  const components = {etcd, "api-server": apiServer, "controller-manager": controllerManager, core, kcp, cabpk};
+  return Object.entries(components) as [Component, ServerProcess][];
 }
 
-/** A figure with no more digits than its measurement carries. */
-export function figure(of: Figure["of"], quantity: Figure["quantity"], value: number, unit: Figure["unit"]): Figure {
-  return {of, quantity, value: Number(value.toFixed(unit === "s" ? 2 : 3)), unit};
+/** Creates a measurement, rounded to two decimals for seconds and three for other units. */
+export function figure(
+  component: Figure["of"],
+  quantity: Figure["quantity"],
+  value: number,
+  unit: Figure["unit"]
+): Figure {
+  return {of: component, quantity, value: Number(value.toFixed(unit === "s" ? 2 : 3)), unit};
 }
 
-/** What only ever grows, read at one moment: CPU time, keys written to etcd, and requests to the API server by who sends them. */
+/** Reads the cumulative counters: CPU time, etcd writes, and API server requests in total and by manager. */
 export async function readCounters(laboratory: Laboratory): Promise<Figure[]> {
   const {etcd, apiServer} = laboratory.kubernetes;
-  const answered = sumOf(parseMetrics((await apiServer.api.call("/metrics")).body), "apiserver_request_total");
+  const requestsServed = sumOf(parseMetrics((await apiServer.api.call("/metrics")).body), "apiserver_request_total");
   const counters = [
-    ...partsOf(laboratory).map(([part, {pid}]) => figure(part, "cpu", processTime(pid).own, "s")),
+    ...listComponents(laboratory).map(([component, {pid}]) => figure(component, "cpu", processTime(pid).own, "s")),
     figure("etcd", "writes", sumOf(await metricsAt(etcd.address), "etcd_mvcc_put_total"), "writes"),
-    figure("api-server", "requests", answered, "requests")
+    figure("api-server", "requests", requestsServed, "requests")
   ];
   for (const manager of managers) {
-    const sent = requestsTo(await managerMetrics(laboratory, manager), apiServer.port);
-    counters.push(figure(manager, "requests", sent, "requests"));
+    const requests = requestsTo(await managerMetrics(laboratory, manager), apiServer.port);
+    counters.push(figure(manager, "requests", requests, "requests"));
   }
   return counters;
 }
 
-/** What happened between two readings; a program that the first does not have has started meanwhile, and counted from 0. */
+/** Returns how much each counter increased. A counter that is missing from `before` is assumed to have started at 0. */
 export function spentBetween(before: readonly Figure[], after: readonly Figure[]): Figure[] {
   return after.map(({of, quantity, value, unit}) => {
     const earlier = before.find((counter) => counter.of === of && counter.quantity === quantity);
@@ -54,15 +61,15 @@ function managerMetrics({clusterApi}: Laboratory, manager: keyof Laboratory["clu
   return metricsAt(`http://127.0.0.1:${clusterApi[manager].ports.metrics}`);
 }
 
-/** Requests of a manager to the API server on a port; those to workload clusters are left out. */
+/** Counts a manager's requests to the API server on the given port, which excludes requests to workload clusters. */
 export function requestsTo(samples: readonly Sample[], port: number): number {
-  const sent = samples.filter(
+  const requests = samples.filter(
     ({name, labels}) => name === "rest_client_requests_total" && labels.host?.endsWith(`:${port}`)
   );
-  return sum(sent, ({value}) => value);
+  return sum(requests, ({value}) => value);
 }
 
-/** Whether all of these managers have nothing to do. */
+/** Returns whether all the named managers are idle. */
 export async function areQuiet(
   laboratory: Laboratory,
   names: readonly (keyof Laboratory["clusterApi"])[]
@@ -70,19 +77,21 @@ export async function areQuiet(
   return (await Promise.all(names.map((name) => managerMetrics(laboratory, name)))).every(isQuiet);
 }
 
-/** Whether each of the three managers has a connection to so many workload clusters. */
+/** Returns whether each of the three measured managers is connected to exactly this many workload clusters. */
 export async function areConnected(laboratory: Laboratory, clusters: number): Promise<boolean> {
-  const all = await Promise.all(managers.map((name) => managerMetrics(laboratory, name)));
-  return all.every((samples) => sumOf(samples, "capi_cluster_cache_connection_up") === clusters);
+  const samplesByManager = await Promise.all(managers.map((name) => managerMetrics(laboratory, name)));
+  return samplesByManager.every((samples) => sumOf(samples, "capi_cluster_cache_connection_up") === clusters);
 }
 
-/** Two workers keep watch over other things while nothing is left to do. */
+/** Up to this many workers stay active in a manager that has nothing to reconcile. */
 const IDLE_WORKERS = 2;
 
-/** Whether a manager has reconciled all it knows of. Probes of workload clusters go on for ever and do not count. */
+/** Returns whether a manager has finished reconciling. Workload cluster probes never stop, so they are ignored. */
 export function isQuiet(samples: readonly Sample[]): boolean {
-  const own = samples.filter(({labels}) => !/cluster_?cache/i.test(labels.controller ?? labels.name ?? ""));
-  const total = (metric: string) => sum(own, ({name, value}) => (name === metric ? value : 0));
+  const controllerSamples = samples.filter(
+    ({labels}) => !/cluster_?cache/i.test(labels.controller ?? labels.name ?? "")
+  );
+  const total = (metric: string) => sum(controllerSamples, ({name, value}) => (name === metric ? value : 0));
   return (
     total("controller_runtime_reconcile_total") > 0 &&
     total("workqueue_depth") === 0 &&
@@ -90,56 +99,57 @@ export function isQuiet(samples: readonly Sample[]): boolean {
   );
 }
 
-const MB_IN_MIB = 2 ** 20 / 1e6;
+const MB_PER_MIB = 2 ** 20 / 1e6;
 
-/** Resident memory of every part, or the most of it since the peaks were reset. */
+/** Reads the resident memory of each measured process in MB: either the current value or the peak since the last reset. */
 export function memoryFigures(laboratory: Laboratory, quantity: "memory" | "peak-memory"): Figure[] {
-  return partsOf(laboratory).map(([part, {pid}]) => {
+  return listComponents(laboratory).map(([component, {pid}]) => {
     const {rssMiB, peakMiB} = processMemory(pid);
-    return figure(part, quantity, Math.round((quantity === "memory" ? rssMiB : peakMiB) * MB_IN_MIB), "MB");
+    return figure(component, quantity, Math.round((quantity === "memory" ? rssMiB : peakMiB) * MB_PER_MIB), "MB");
   });
 }
 
-/** Has Linux count the peak of every part anew. */
+/** Resets the peak memory that Linux records for each measured process. */
 export function resetPeaks(laboratory: Laboratory): void {
-  for (const [, {pid}] of partsOf(laboratory)) writeFileSync(`/proc/${pid}/clear_refs`, "5");
+  for (const [, {pid}] of listComponents(laboratory)) writeFileSync(`/proc/${pid}/clear_refs`, "5");
 }
 
-const ALLOCATED = "go_memstats_heap_alloc_bytes";
+const HEAP_METRIC = "go_memstats_heap_alloc_bytes";
 
-/** What is left on the heaps of API server and managers after a collection. */
+/** Forces a garbage collection in the API server and each manager, and returns their remaining heap sizes in MB. */
 export async function liveHeaps(laboratory: Laboratory): Promise<Figure[]> {
   const {api} = laboratory.kubernetes.apiServer;
-  const live = (of: Part, samples: readonly Sample[]) =>
-    figure(of, "live-heap", Math.round(sumOf(samples, ALLOCATED) / 1e6), "MB");
+  const heapMeasurement = (component: Component, samples: readonly Sample[]) =>
+    figure(component, "live-heap", Math.round(sumOf(samples, HEAP_METRIC) / 1e6), "MB");
+
   await api.call("/debug/pprof/heap?gc=1");
-  const figures = [live("api-server", parseMetrics((await api.call("/metrics")).body))];
+  const figures = [heapMeasurement("api-server", parseMetrics((await api.call("/metrics")).body))];
   for (const name of managers) {
     const {profiles} = laboratory.clusterApi[name].ports;
     await (await fetch(`http://127.0.0.1:${profiles}/debug/pprof/heap?gc=1`)).arrayBuffer();
-    figures.push(live(name, await managerMetrics(laboratory, name)));
+    figures.push(heapMeasurement(name, await managerMetrics(laboratory, name)));
   }
   return figures;
 }
 
-/** What the API server stores of one kind. */
+/** These statistics describe the objects of one Kubernetes kind in etcd. */
 export interface StoredKind {
   readonly type: string;
   readonly count: number;
-  /** Of the values, without their keys. */
+  /** This is the total size of the values, excluding their keys. */
   readonly bytes: number;
   readonly largestBytes: number;
-  /** Bytes of metadata.managedFields; 0 for kinds that are not stored as JSON. */
+  /** This is the total size of metadata.managedFields. It is 0 for kinds that are not stored as JSON. */
   readonly managedFieldsBytes: number;
-  /** How often the objects that exist were written since each was created. */
+  /** This counts the writes to the existing objects since they were created. */
   readonly writes: number;
 }
 
-/** Sums up what a store holds by kind, largest first. */
+/** Groups the contents of etcd by Kubernetes kind, and sorts the kinds by descending total size. */
 export async function storedKinds(pairs: AsyncIterable<EtcdPair>): Promise<StoredKind[]> {
   const kinds = new Map<string, StoredKind>();
   for await (const {key, value, version} of pairs) {
-    const type = typeOf(key);
+    const type = parseKind(key);
     const kind = kinds.get(type);
     kinds.set(type, {
       type,
@@ -153,8 +163,8 @@ export async function storedKinds(pairs: AsyncIterable<EtcdPair>): Promise<Store
   return [...kinds.values()].sort((a, b) => b.bytes - a.bytes);
 }
 
-/** The name of a kind from its key: /registry/GROUP/PLURAL/… for custom resources, /registry/PLURAL/… for others. */
-function typeOf(key: string): string {
+/** Extracts the kind from an etcd key: /registry/GROUP/PLURAL/… for custom resources, or /registry/PLURAL/… otherwise. */
+function parseKind(key: string): string {
   const [first = "", second = ""] = key.replace(/^\/registry\//, "").split("/");
   return first.includes(".") ? `${second}.${first}` : first;
 }
@@ -165,7 +175,7 @@ function managedFieldsBytes(value: Buffer): number {
   return managedFields ? Buffer.byteLength(JSON.stringify(managedFields)) : 0;
 }
 
-/** What is stored in all, without the keys, how much of it are objects of Cluster API, and what the database takes for it. */
+/** Measures the total size and number of stored objects, the number of Cluster API objects, and etcd's database size. */
 export async function storeFigures(laboratory: Laboratory, kinds: readonly StoredKind[]): Promise<Figure[]> {
   const {total, inUse} = await laboratory.kubernetes.etcd.client.size();
   const custom = kinds.filter(({type}) => type.endsWith(".cluster.x-k8s.io"));
@@ -179,15 +189,15 @@ export async function storeFigures(laboratory: Laboratory, kinds: readonly Store
   ];
 }
 
-/** CPU seconds of this machine since it started, without those of the laboratory and of who measures it. */
+/** Returns the CPU seconds used since boot by all processes other than the lab and this script. */
 export function secondsOfOthers(laboratory: Laboratory): number {
-  const all = sum(cpus(), ({times}) => times.user + times.nice + times.sys + times.irq) / 1_000;
-  const {own, endedChildren} = processTime(process.pid);
-  return all - own - endedChildren - sum(runningIn(laboratory), (pid) => processTime(pid).own);
+  const machineSeconds = sum(cpus(), ({times}) => times.user + times.nice + times.sys + times.irq) / 1_000;
+  const {own: selfSeconds, endedChildren} = processTime(process.pid);
+  return machineSeconds - selfSeconds - endedChildren - sum(runningIn(laboratory), (pid) => processTime(pid).own);
 }
 
-/** The ids of the laboratory's processes that run now. */
+/** Returns the IDs of the lab's processes that are currently running. */
 export function runningIn(laboratory: Laboratory): number[] {
-  const servers = [...partsOf(laboratory).map(([, server]) => server), laboratory.clusterApi.infrastructure];
+  const servers = [...listComponents(laboratory).map(([, server]) => server), laboratory.clusterApi.infrastructure];
   return servers.map(({pid}) => pid).filter((pid) => existsSync(`/proc/${pid}`));
 }

@@ -1,4 +1,4 @@
-// What the model says of a fleet before the laboratory runs it: memory, time, and the flags of its configuration.
+// Uses the model to predict the memory, duration and tuned flags of a lab run before it starts.
 
 import {sum} from "d3";
 import {listData, readData} from "../src/data/read-data.js";
@@ -16,20 +16,24 @@ import {type Fleet, fleetOf} from "./capi-tables.js";
 const library = await loadCatalog(readData);
 const {catalog} = library;
 
-/** Beside what the model sizes: the controller manager, and workload clusters in the provider's memory. */
-const [OTHERS_GIB, OTHERS_MIB_PER_CLUSTER, OTHERS_MIB_PER_MACHINE] = [0.2, 1.9, 0.05];
+// The model does not size the controller manager or the in-memory workload clusters, so their memory is added.
+const OVERHEAD_GIB = 0.2;
+const OVERHEAD_MIB_PER_CLUSTER = 1.9;
+const OVERHEAD_MIB_PER_MACHINE = 0.05;
 
-/** GiB that all programs take at their peak; copies come with a restart of the API server, which ends its history. */
+/** Estimates the peak memory of all lab processes in GiB. Copying clusters restarts the API server, which lowers its peak. */
 export function memoryFor(fleet: Fleet, areCopies: boolean): number {
   return sum(plan(fleetOf(fleet), catalog).demand.managementClusters, (demand) => {
     const apiGB = areCopies ? demand.apiServerRestartMemoryGB : demand.apiServerMemoryGB;
-    const others =
-      OTHERS_GIB + (OTHERS_MIB_PER_CLUSTER * fleet.clusters + OTHERS_MIB_PER_MACHINE * fleet.machines) / 1_024;
-    return (apiGB.likely * 1e9) / 2 ** 30 + demand.etcdMemoryGiB.likely + demand.controllerMemoryGiB.likely + others;
+    const overheadGiB =
+      OVERHEAD_GIB + (OVERHEAD_MIB_PER_CLUSTER * fleet.clusters + OVERHEAD_MIB_PER_MACHINE * fleet.machines) / 1_024;
+    return (
+      (apiGB.likely * 1e9) / 2 ** 30 + demand.etcdMemoryGiB.likely + demand.controllerMemoryGiB.likely + overheadGiB
+    );
   });
 }
 
-/** Seconds on two idle cores to take a fleet over, and to restart the managers that are restarted, one after the other. */
+/** Estimates the seconds that two idle cores need to take over a copied fleet, and to restart the managers in turn. */
 export function secondsFor(fleet: Fleet): {takeover: number; restarts: number} {
   const likely = (id: string) => constantRowOf(`takeover-${id}`, catalog).likely;
   const work = likely("seconds-per-cluster") * fleet.clusters + likely("seconds-per-machine") * fleet.machines;
@@ -41,21 +45,27 @@ export function secondsFor(fleet: Fleet): {takeover: number; restarts: number} {
   };
 }
 
-/** Arguments of programs beside their usual ones. */
+/** Each lab component is started with these flags in addition to its defaults. */
 export type Flags = Readonly<Record<"api-server" | "core" | "kcp" | "cabpk", readonly string[]>>;
 
 export const noFlags: Flags = {"api-server": [], core: [], kcp: [], cabpk: []};
 
-/** What `headroom config` changes for a fleet, but for the election of a leader, which one manager has none of. */
+/** Returns the flags that `headroom config` changes for a fleet, except leader election, which one replica does not use. */
 export function plannedFlags(fleet: Fleet): Flags {
   const planned = plan({...fleetOf(fleet), capiVersion: "v1.14"}, catalog);
   const tables = loadConfigTables(readData, listData, library);
   const context = {plan: planned, catalog, tables, versions: versionsFor(planned.scenario, {}, tables)};
-  const written = (values: readonly ConfigValue[]) =>
+
+  const formatChanged = (values: readonly ConfigValue[]) =>
     changedOf(values)
       .map(argumentOf)
       .filter((flag) => !flag.startsWith("--leader-elect"));
   const managers = tunedManagers(context);
-  const of = (name: string) => written(managers.find(({manager}) => manager === name)?.settings ?? []);
-  return {"api-server": written(apiServerSettings(context)), core: of("core"), kcp: of("kcp"), cabpk: of("cabpk")};
+  const managerFlags = (name: string) => formatChanged(managers.find(({manager}) => manager === name)?.settings ?? []);
+  return {
+    "api-server": formatChanged(apiServerSettings(context)),
+    core: managerFlags("core"),
+    kcp: managerFlags("kcp"),
+    cabpk: managerFlags("cabpk")
+  };
 }

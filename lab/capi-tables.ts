@@ -1,4 +1,4 @@
-// Adds what was measured of Cluster API to the tables, and fits what a cluster and a machine take: for capi-load.ts.
+// Appends Cluster API measurements to the CSV tables, and fits the resource use per cluster and per machine.
 
 import {existsSync, mkdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
@@ -10,13 +10,20 @@ import {formatPercent, textTable} from "../src/lib/text/format.js";
 import type {Figure, StoredKind} from "./capi-figures.js";
 import {type CapiFigure, type CapiObjects, type CapiRun, capiFigureRow, capiObjectsRow, capiRunRow} from "./schemas.js";
 
+/** A lab fleet is described by its object counts and by the number of API versions that its CRDs serve. */
 export type Fleet = Pick<
   CapiRun,
   "clusters" | "machines" | "controlPlaneMachines" | "machineDeployments" | "servedVersions"
 >;
 
-/** The fleet of a run as a scenario: a Cluster API that serves one version stands for one whose second was switched off. */
-export function fleetOf({clusters, machines, controlPlaneMachines, machineDeployments, servedVersions}: Fleet) {
+/** Converts a lab fleet to a scenario. A fleet that serves one API version is modeled as Cluster API v1.10. */
+export function fleetOf({
+  clusters,
+  machines,
+  controlPlaneMachines,
+  machineDeployments,
+  servedVersions
+}: Fleet): ScenarioInput & {readonly clusters: number; readonly machines: number} {
   return {
     clusters,
     machines,
@@ -26,12 +33,12 @@ export function fleetOf({clusters, machines, controlPlaneMachines, machineDeploy
     platform: "cluster-api",
     layout: "single",
     capiVersion: servedVersions === 1 ? "v1.10" : "v1.14"
-  } as const satisfies ScenarioInput;
+  };
 }
 
-/** What was measured of one run, before it has its place in the tables. */
+/** A measured run holds the results of one run before they are written to the tables. */
 export interface Measured extends Fleet {
-  /** What the run is called, such as rest-10x13. */
+  /** The run is named after its state and fleet size, such as rest-10x13. */
   readonly id: string;
   readonly state: CapiRun["state"];
   readonly seconds: number;
@@ -40,19 +47,19 @@ export interface Measured extends Fleet {
   readonly objects: readonly StoredKind[];
 }
 
-/** The tables of a folder, by what a row of each is about. */
+/** A results directory has one table each for the runs, their measurements and their stored objects. */
 interface CapiRows {
   readonly runs: readonly CapiRun[];
   readonly figures: readonly CapiFigure[];
   readonly objects: readonly CapiObjects[];
 }
 
-const fileOf = (folder: string, table: keyof CapiRows) => join(folder, `capi-${table}.csv`);
+const tablePath = (folder: string, table: keyof CapiRows) => join(folder, `capi-${table}.csv`);
 
-/** All rows of a folder; none where it has no such tables yet. */
+/** Reads the Cluster API measurement tables in a directory. A missing table has no rows. */
 export function readRows(folder: string): CapiRows {
   const read = <T extends z.ZodType<{id: string}>>(table: keyof CapiRows, row: T): z.infer<T>[] => {
-    const file = fileOf(folder, table);
+    const file = tablePath(folder, table);
     return existsSync(file) ? readTable(file, readFileSync(file, "utf8"), row) : [];
   };
   return {
@@ -62,26 +69,28 @@ export function readRows(folder: string): CapiRows {
   };
 }
 
-/** Adds a run to the tables of a folder, which are made where they are missing; the same fleet may be measured again. */
+/** Appends a run to the tables in a directory, creating them if necessary. A repeated run ID gets a numeric suffix. */
 export function addRun(
   folder: string,
   {id: name, figures, objects, ...run}: Measured,
-  circumstances: Pick<CapiRun, "date" | "versions" | "flags" | "machine">
+  environment: Pick<CapiRun, "date" | "versions" | "flags" | "machine">
 ): void {
   mkdirSync(folder, {recursive: true});
-  const taken = new Set(existing(fileOf(folder, "runs")).map((row) => row.id));
+  const usedIds = new Set(readRawRows(tablePath(folder, "runs")).map((row) => row.id));
   let id = name;
-  for (let number = 2; taken.has(id); number++) id = `${name}-${number}`;
-  const from = {source: "capi-measured", section: "npm run measure -- capi", kind: "measured"} as const;
+  for (let number = 2; usedIds.has(id); number++) id = `${name}-${number}`;
+
+  const provenance = {source: "capi-measured", section: "npm run measure -- capi", kind: "measured"} as const;
   const {state, clusters, machines, controlPlaneMachines, machineDeployments, servedVersions, seconds, note} = run;
   const fleet = {clusters, machines, controlPlaneMachines, machineDeployments, servedVersions};
-  add(folder, "runs", [{id, state, ...fleet, seconds, ...circumstances, ...from, note}]);
-  add(
+
+  appendRows(folder, "runs", [{id, state, ...fleet, seconds, ...environment, ...provenance, note}]);
+  appendRows(
     folder,
     "figures",
     figures.map((figure) => ({id: `${id}/${figure.of}/${figure.quantity}`, run: id, ...figure}))
   );
-  add(
+  appendRows(
     folder,
     "objects",
     objects.map(({type, count, bytes, largestBytes, managedFieldsBytes, writes}) => ({
@@ -97,26 +106,26 @@ export function addRun(
   );
 }
 
-function add<Table extends keyof CapiRows>(folder: string, table: Table, rows: CapiRows[Table]): void {
-  const file = fileOf(folder, table);
-  if (rows.length) writeFileSync(file, `${csvFormat([...existing(file), ...rows])}\n`);
+function appendRows<Table extends keyof CapiRows>(folder: string, table: Table, rows: CapiRows[Table]): void {
+  const file = tablePath(folder, table);
+  if (rows.length) writeFileSync(file, `${csvFormat([...readRawRows(file), ...rows])}\n`);
 }
 
-function existing(file: string): Record<string, string>[] {
+function readRawRows(file: string): Record<string, string>[] {
   return existsSync(file) ? [...csvParse(readFileSync(file, "utf8"))] : [];
 }
 
-/** What a figure of fleets at rest comes to: without clusters, and for each cluster and machine more. */
+/** A linear fit models one quantity of an idle fleet as a base value plus an amount per cluster and per machine. */
 interface Fit {
   readonly figure: string;
   readonly base: number;
   readonly perCluster: number;
   readonly perMachine: number;
-  /** The largest distance of a fleet from it, as a share of what was measured. */
+  /** This is the largest error of the fit, as a fraction of the measured value. */
   readonly largestMiss: number;
 }
 
-/** What a cluster and a machine take, by all fleets that the tables have. */
+/** Formats the fitted resource use per cluster and per machine as a table, or says which runs are still required. */
 export function fitText(rows: CapiRows): string {
   const fits = fitRows(rows);
   if (!fits) return "Two sizes and two numbers of workers would tell apart what a cluster and a machine take.";
@@ -128,22 +137,22 @@ export function fitText(rows: CapiRows): string {
   return textTable([["at rest", "without clusters", "a cluster", "a machine", "largest miss"], ...cells]);
 }
 
-/** Fits figures that grow with a fleet; null with fewer than two sizes and two ratios of machines to clusters. */
+/** Fits stored size and heap sizes to fleet size. Returns null without two fleet sizes and two machine-to-cluster ratios. */
 export function fitRows({runs, figures, objects}: CapiRows): Fit[] | null {
   const rest = runs.filter(({state}) => state === "rest");
   const stored = fitFigure("stored without events, MB", rest, ({id}) => storedMB(objects, id));
   if (!stored) return null;
-  const live = ["api-server", "core", "kcp", "cabpk"].map((part) =>
+  const live = ["api-server", "core", "kcp", "cabpk"].map((component) =>
     fitFigure(
-      `live heap of ${part}, MB`,
+      `live heap of ${component}, MB`,
       rest,
-      (run) => figures.find(({id}) => id === `${run.id}/${part}/live-heap`)?.value
+      (run) => figures.find(({id}) => id === `${run.id}/${component}/live-heap`)?.value
     )
   );
   return [stored, ...live].filter((fit) => fit !== null);
 }
 
-/** Events go after an hour, and say more of the creation than of the fleet. */
+/** Returns a run's stored size in MB. It excludes events, which expire after an hour and mostly reflect creation. */
 function storedMB(objects: readonly CapiObjects[], id: string): number | undefined {
   const kinds = objects.filter(({run, type}) => run === id && type !== "events");
   return kinds.length ? sum(kinds, ({count, meanBytes}) => count * meanBytes) / 1e6 : undefined;
@@ -160,39 +169,39 @@ function fitFigure(figure: string, runs: readonly CapiRun[], value: (run: CapiRu
   );
   if (!weights || points.length < weights.length) return null;
   const [base = 0, perCluster = 0, perMachine = 0] = weights;
-  const misses = points.map(({columns, measured}) => Math.abs(product(columns, weights) / measured - 1));
-  return {figure, base, perCluster, perMachine, largestMiss: Math.max(...misses)};
+  const errors = points.map(({columns, measured}) => Math.abs(dotProduct(columns, weights) / measured - 1));
+  return {figure, base, perCluster, perMachine, largestMiss: Math.max(...errors)};
 }
 
-/** Factors below this share of the largest are rounding: the columns then depend on each other. */
+/** A pivot below this value is rounding error, which means that the columns are linearly dependent. */
 const SINGULAR = 1e-9;
 
 /**
- * The weights with which columns add up closest to the values: rows have a cell for each column. Null where the rows do
- * not determine them, as when every cluster has the same number of machines.
+ * Solves a linear least-squares problem, and returns one coefficient per column. Returns null if the rows do not
+ * determine the coefficients, for example if every cluster has the same number of machines.
  */
 export function leastSquares(rows: readonly (readonly number[])[], values: readonly number[]): number[] | null {
   const columns = rows[0]?.map((_, column) => rows.map((row) => row[column] ?? 0)) ?? [];
   const scales = columns.map((column) => Math.hypot(...column) || 1);
   const scaled = columns.map((column, index) => column.map((cell) => cell / (scales[index] ?? 1)));
-  const system = scaled.map((left) => [...scaled.map((right) => product(left, right)), product(left, values)]);
+  const system = scaled.map((left) => [...scaled.map((right) => dotProduct(left, right)), dotProduct(left, values)]);
   return solve(system)?.map((weight, column) => weight / (scales[column] ?? 1)) ?? null;
 }
 
-/** Gauss-Jordan elimination of a symmetric system whose last column is the right-hand side. */
+/** Solves a symmetric system, whose last column is the right-hand side, by Gauss-Jordan elimination. */
 function solve(system: number[][]): number[] | null {
-  for (const [at, pivot] of system.entries()) {
-    const factor = pivot[at] ?? 0;
+  for (const [diagonal, pivot] of system.entries()) {
+    const factor = pivot[diagonal] ?? 0;
     if (factor < SINGULAR) return null;
     for (const [row, other] of system.entries()) {
-      const share = (other[at] ?? 0) / factor;
-      if (row !== at)
+      const share = (other[diagonal] ?? 0) / factor;
+      if (row !== diagonal)
         for (const column of other.keys()) other[column] = (other[column] ?? 0) - share * (pivot[column] ?? 0);
     }
   }
-  return system.map((row, at) => (row.at(-1) ?? 0) / (row[at] ?? 1));
+  return system.map((row, diagonal) => (row.at(-1) ?? 0) / (row[diagonal] ?? 1));
 }
 
-function product(left: readonly number[], right: readonly number[]): number {
+function dotProduct(left: readonly number[], right: readonly number[]): number {
   return sum(left, (value, index) => value * (right[index] ?? 0));
 }

@@ -1,4 +1,4 @@
-// Starts Cluster API on a control plane, with workload clusters in memory: for capi-load.ts, and for tests in test/cluster.
+// Starts Cluster API on a local control plane, with in-memory workload clusters. The tests in test/cluster use it too.
 
 import {cpSync, existsSync, mkdirSync, readFileSync, renameSync} from "node:fs";
 import {join} from "node:path";
@@ -19,34 +19,34 @@ import {
 } from "./kubernetes.js";
 import {claim, freePort, listens, type ServerProcess, startServer, type Workspace, waitUntil} from "./processes.js";
 
-/** A management cluster of plain processes: a control plane with Cluster API, and workload clusters in memory. */
+/** The lab's management cluster consists of local processes: a control plane, Cluster API and an in-memory provider. */
 export interface Laboratory {
   readonly workspace: Workspace;
   readonly kubernetes: Kubernetes;
   readonly clusterApi: Readonly<Record<ManagerName, Manager>>;
-  /** Where the API server of the first workload cluster listens; the others follow. */
+  /** The first workload cluster's API server listens on this port, and the others use consecutive ports. */
   readonly firstWorkloadPort: number;
 }
 
 interface Setup {
-  /** In how many versions the kinds of Cluster API are served: in two as shipped, or in the stored one alone. */
+  /** The CRDs serve this many API versions: 2 as released, or 1 for only the storage version. */
   readonly servedVersions: number;
-  /** The most workload clusters that it will have. */
+  /** The lab reserves ports for this many workload clusters. */
   readonly clusters: number;
 }
 
-/** A manager of Cluster API as a process, with what it serves on 127.0.0.1. */
+/** A Cluster API manager runs as a local process and listens on these ports of 127.0.0.1. */
 export interface Manager extends ServerProcess {
   readonly ports: ManagerPorts;
 }
 
 type ManagerPorts = Readonly<Record<"webhooks" | "metrics" | "health" | "profiles", number>>;
 
-/** Builds what is missing, starts everything on 127.0.0.1, and leaves the end to the workspace. */
+/** Builds any missing programs and starts a management cluster on 127.0.0.1. Closing the workspace stops it. */
 export async function startLaboratory(
   workspace: Workspace,
   report?: (line: string) => void,
-  setup: Setup = {servedVersions: 2, clusters: BLOCK - 1}
+  setup: Setup = {servedVersions: 2, clusters: PORT_BLOCK_SIZE - 1}
 ): Promise<Laboratory> {
   const kubernetes = await startKubernetes(workspace, report);
   for (const name of managerNames) await buildProgram(name, {signal: workspace.signal, ...(report && {report})});
@@ -68,28 +68,34 @@ async function startClusterApi(workspace: Workspace, apiServer: ApiServer, {serv
     url: `https://127.0.0.1:${ports[name].webhooks}${path}`,
     caBundle
   });
-  await api.apply(managersMayDoAll);
+
+  await api.apply(managerAdminBinding);
   await forEachManager((name) =>
     installCrds(api, join(manifests, name, "crd"), webhook(name, "/convert"), servedVersions)
   );
   await crdsServed(api, workspace.signal);
-  const first = await freeWorkloadPorts(workspace, clusters);
-  const own = (name: ManagerName) =>
+
+  const first = await reserveWorkloadPorts(workspace, clusters);
+  const extraArgs = (name: ManagerName) =>
     name === "infrastructure" ? [`--first-port=${first}`, `--ports=${clusters + 1}`] : upstreamArgs;
-  const clusterApi = await forEachManager((name) => startManager(workspace, name, apiServer, ports[name], own(name)));
+  const clusterApi = await forEachManager((name) =>
+    startManager(workspace, name, apiServer, ports[name], extraArgs(name))
+  );
   await forEachManager((name) => installWebhooks(api, manifests, name, (path) => webhook(name, path)));
   return {clusterApi, firstWorkloadPort: first + 1};
 }
 
-/** What a function gives for each manager, one after the other. */
-async function forEachManager<T>(give: (name: ManagerName) => Promise<T>): Promise<Readonly<Record<ManagerName, T>>> {
-  const given: [ManagerName, T][] = [];
-  for (const name of managerNames) given.push([name, await give(name)]);
-  return Object.fromEntries(given) as Record<ManagerName, T>;
+/** Calls an async function for each manager in sequence, and returns the results by manager name. */
+async function forEachManager<T>(
+  callback: (name: ManagerName) => Promise<T>
+): Promise<Readonly<Record<ManagerName, T>>> {
+  const results: [ManagerName, T][] = [];
+  for (const name of managerNames) results.push([name, await callback(name)]);
+  return Object.fromEntries(results) as Record<ManagerName, T>;
 }
 
-/** The managers' own roles name each kind; here they need not be narrow. */
-const managersMayDoAll: Manifest = {
+/** The lab grants the managers cluster-admin instead of installing their narrower upstream roles. */
+const managerAdminBinding: Manifest = {
   apiVersion: "rbac.authorization.k8s.io/v1",
   kind: "ClusterRoleBinding",
   metadata: {name: "laboratory-managers"},
@@ -97,8 +103,8 @@ const managersMayDoAll: Manifest = {
   subjects: [{kind: "Group", apiGroup: "rbac.authorization.k8s.io", name: "system:serviceaccounts"}]
 };
 
-/** Where upstream keeps the manifests of each manager, by Go module and folder, and the namespace that these name. */
-const installed: Readonly<Record<ManagerName, {module: string; config: string; namespace: string}>> = {
+/** Each manager's upstream manifests are in this Go module and directory, and use this namespace. */
+const upstreamManifests: Readonly<Record<ManagerName, {module: string; config: string; namespace: string}>> = {
   core: {module: "sigs.k8s.io/cluster-api", config: "core/config", namespace: "capi-system"},
   cabpk: {
     module: "sigs.k8s.io/cluster-api",
@@ -117,31 +123,32 @@ const installed: Readonly<Record<ManagerName, {module: string; config: string; n
   }
 };
 
-/** A folder with what upstream installs for each manager, copied beside its programs from the Go module. */
+/** Returns a directory with each manager's upstream manifests, copying them from the Go modules on first use. */
 export async function manifestsFolder(signal?: AbortSignal): Promise<string> {
   const {folder} = goModule("cluster-api");
   const copied = join(folder, "manifests");
   if (existsSync(copied)) return copied;
-  const unfinished = `${copied}.${process.pid}`;
-  mkdirSync(unfinished, {recursive: true});
+
+  const staging = `${copied}.${process.pid}`;
+  mkdirSync(staging, {recursive: true});
   for (const name of managerNames) {
-    const {module, config} = installed[name];
+    const {module, config} = upstreamManifests[name];
     const source = join((await go(folder, ["list", "-m", "-f", "{{.Dir}}", module], signal)).trim(), config);
-    cpSync(source, join(unfinished, name), {recursive: true});
-    if (name === "infrastructure")
-      cpSync(join(source, "../templates"), join(unfinished, "templates"), {recursive: true});
+    cpSync(source, join(staging, name), {recursive: true});
+    if (name === "infrastructure") cpSync(join(source, "../templates"), join(staging, "templates"), {recursive: true});
   }
-  renameSync(unfinished, copied);
+  renameSync(staging, copied);
   return copied;
 }
 
+/** Parses a multi-document YAML file into Kubernetes objects. */
 export function readManifests(file: string): Manifest[] {
   return parseAllDocuments(readFileSync(file, "utf8"))
     .map((document) => document.toJS())
     .filter(Boolean);
 }
 
-/** Installs the CRDs of a manager, whose versions it converts, with the labels by which Cluster API finds its contract. */
+/** Installs a manager's CRDs with their conversion webhook and the labels that declare their Cluster API contract. */
 async function installCrds(
   api: ApiClient,
   folder: string,
@@ -152,16 +159,16 @@ async function installCrds(
   const {resources, labels = []} = parse(readFileSync(join(folder, "kustomization.yaml"), "utf8"));
   const pairs = Object.assign({}, ...labels.map((label: {pairs: object}) => label.pairs));
   for (const {metadata, spec, ...crd} of resources.flatMap((file: string) => readManifests(join(folder, file)))) {
-    const labelled = {...metadata, labels: {...metadata.labels, ...pairs}};
+    const labeled = {...metadata, labels: {...metadata.labels, ...pairs}};
     const versions = spec.versions.map((version: {served: boolean; storage: boolean}) => ({
       ...version,
       served: servedVersions === 1 ? version.storage : version.served
     }));
-    await api.apply({...crd, metadata: labelled, spec: {...spec, versions, conversion}});
+    await api.apply({...crd, metadata: labeled, spec: {...spec, versions, conversion}});
   }
 }
 
-const crdList = z.object({
+const crdListSchema = z.object({
   items: z.array(
     z.object({
       status: z.object({conditions: z.array(z.object({type: z.string(), status: z.string()})).nullish()}).optional()
@@ -169,12 +176,12 @@ const crdList = z.object({
   )
 });
 
-/** Resolves when the API server serves every CRD: managers that start before give up. */
+/** Waits until every CRD is established. A manager that starts earlier exits. */
 export async function crdsServed(api: ApiClient, signal: AbortSignal): Promise<void> {
   await waitUntil(async () => {
-    const {items} = crdList.parse(await api.get("/apis/apiextensions.k8s.io/v1/customresourcedefinitions"));
+    const {items} = crdListSchema.parse(await api.get("/apis/apiextensions.k8s.io/v1/customresourcedefinitions"));
     return items.every(({status}) =>
-      status?.conditions?.some(({type, status: is}) => type === "Established" && is === "True")
+      status?.conditions?.some(({type, status: value}) => type === "Established" && value === "True")
     );
   }, signal);
 }
@@ -183,7 +190,7 @@ interface Webhook {
   readonly clientConfig: {readonly service: {readonly path: string}};
 }
 
-/** Has the API server ask a manager's webhooks; only once it runs, as every write fails without an answer. */
+/** Registers a manager's admission webhooks. The manager must be running, or every write would fail. */
 async function installWebhooks(
   api: ApiClient,
   manifests: string,
@@ -199,18 +206,18 @@ async function installWebhooks(
   }
 }
 
-/** One manager needs no leader, metrics are read without a certificate, and fleets are made from a ClusterClass. */
+/** These flags turn off leader election and metrics authentication, and enable ClusterClass. */
 const upstreamArgs = ["--leader-elect=false", "--insecure-diagnostics", "--feature-gates=ClusterTopology=true"];
 
-/** Starts a manager in its namespace and waits until its webhooks answer; all else has upstream's defaults. */
+/** Starts a manager with otherwise default upstream settings, and waits until it is ready. */
 async function startManager(
   workspace: Workspace,
   name: ManagerName,
   {api, kubeconfig}: ApiServer,
   ports: ManagerPorts,
-  own: readonly string[]
+  extraArgs: readonly string[]
 ): Promise<Manager> {
-  const {namespace} = installed[name];
+  const {namespace} = upstreamManifests[name];
   await api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: namespace}});
   const args = [
     `--kubeconfig=${kubeconfig(name)}`,
@@ -221,28 +228,31 @@ async function startManager(
     `--diagnostics-address=127.0.0.1:${ports.metrics}`,
     `--health-addr=127.0.0.1:${ports.health}`,
     `--profiler-address=127.0.0.1:${ports.profiles}`,
-    ...own
+    ...extraArgs
   ];
   const env = {POD_NAMESPACE: namespace, POD_NAME: `${name}-0`, POD_UID: name};
   const ready = `http://127.0.0.1:${ports.health}/readyz`;
   return Object.assign(await startServer(workspace, await buildProgram(name), args, ready, {name, env}), {ports});
 }
 
-/** As many as names have room for. Each takes a port, and a port before theirs shows them all. */
+/** Cluster names have four digits, which limits the lab to this many clusters. */
 export const MOST_CLUSTERS = 9_999;
-const BLOCK = 1_000;
-/** Below the ports that systems give to connections and to servers that ask for any free one. */
-const [FIRST, END] = [20_000, 32_000];
+const PORT_BLOCK_SIZE = 1_000;
 
-/** The first of ports for so many clusters, in blocks of which no other provider on this machine has one. */
-async function freeWorkloadPorts(workspace: Workspace, clusters: number): Promise<number> {
-  for (let first = FIRST; first + clusters < END; first += BLOCK) {
-    const taken = await Promise.all(range(first, first + clusters + 1, BLOCK).map((port) => listens(port)));
-    // two laboratories that start at once would both find a block free
-    const claimed = !taken.includes(true) && (await claim(END + (first - FIRST) / BLOCK));
+// This port range is below the ephemeral ports that the operating system assigns.
+const FIRST_WORKLOAD_PORT = 20_000;
+const END_WORKLOAD_PORT = 32_000;
+
+/** Reserves one port per cluster, preceded by one that lists them all, and returns the first port of the range. */
+async function reserveWorkloadPorts(workspace: Workspace, clusters: number): Promise<number> {
+  for (let first = FIRST_WORKLOAD_PORT; first + clusters < END_WORKLOAD_PORT; first += PORT_BLOCK_SIZE) {
+    const inUse = await Promise.all(range(first, first + clusters + 1, PORT_BLOCK_SIZE).map((port) => listens(port)));
+    // Two labs that start together could both find the block free, so also claim a lock port for it.
+    const claimed =
+      !inUse.includes(true) && (await claim(END_WORKLOAD_PORT + (first - FIRST_WORKLOAD_PORT) / PORT_BLOCK_SIZE));
     if (!claimed) continue;
     workspace.atEnd(async () => void claimed.close());
     return first;
   }
-  throw new Error(`ports ${FIRST} to ${END - 1} are taken: end other laboratories first`);
+  throw new Error(`ports ${FIRST_WORKLOAD_PORT} to ${END_WORKLOAD_PORT - 1} are taken: end other laboratories first`);
 }

@@ -1,4 +1,4 @@
-// Copies a real workload cluster straight in etcd, and has the managers take the copies over: for capi-load.ts.
+// Grows a fleet quickly by copying a real workload cluster's objects directly in etcd.
 
 import {once} from "node:events";
 import {get} from "node:https";
@@ -10,31 +10,36 @@ import type {EtcdPair} from "./etcd.js";
 import {inParallel, waitUntil} from "./processes.js";
 import {clusterName} from "./workload-clusters.js";
 
-type Stored = Pick<EtcdPair, "key" | "value">;
+type EtcdEntry = Pick<EtcdPair, "key" | "value">;
 
-/** The first cluster: all that is stored of it, and how its own API server is reached. */
+/** The template cluster is the one that gets copied. This holds its etcd entries and access to its API server. */
 export interface Original {
-  readonly pairs: readonly Stored[];
+  readonly pairs: readonly EtcdEntry[];
   readonly port: number;
   readonly certificates: Readonly<Record<"ca" | "cert" | "key", Buffer>>;
 }
 
-const NAME = clusterName(0);
-const bytes = z.string().transform((text) => Buffer.from(text, "base64"));
-const kubeconfig = z.object({
-  clusters: z.tuple([z.object({cluster: z.object({server: z.string(), "certificate-authority-data": bytes})})]),
-  users: z.tuple([z.object({user: z.object({"client-certificate-data": bytes, "client-key-data": bytes})})])
+const TEMPLATE_NAME = clusterName(0);
+const base64Schema = z.string().transform((text) => Buffer.from(text, "base64"));
+const kubeconfigSchema = z.object({
+  clusters: z.tuple([z.object({cluster: z.object({server: z.string(), "certificate-authority-data": base64Schema})})]),
+  users: z.tuple([
+    z.object({user: z.object({"client-certificate-data": base64Schema, "client-key-data": base64Schema})})
+  ])
 });
 
+/** Reads the first workload cluster's etcd entries, except events, and the credentials for its API server. */
 export async function readOriginal({kubernetes: {etcd, apiServer}}: Laboratory): Promise<Original> {
-  const pairs: Stored[] = [];
+  const pairs: EtcdEntry[] = [];
   for await (const pair of etcd.client.pairs("/registry/")) {
-    if (pair.key.split("/").includes(NAME) && !pair.key.startsWith("/registry/events/")) pairs.push(pair);
+    if (pair.key.split("/").includes(TEMPLATE_NAME) && !pair.key.startsWith("/registry/events/")) pairs.push(pair);
   }
-  const secret = await apiServer.api.get(`/api/v1/namespaces/${NAME}/secrets/${NAME}-kubeconfig`);
-  const {data} = z.object({data: z.object({value: bytes})}).parse(secret);
-  const {clusters, users} = kubeconfig.parse(parse(data.value.toString()));
-  const [[{cluster}], [{user}]] = [clusters, users];
+
+  const secret = await apiServer.api.get(`/api/v1/namespaces/${TEMPLATE_NAME}/secrets/${TEMPLATE_NAME}-kubeconfig`);
+  const {data} = z.object({data: z.object({value: base64Schema})}).parse(secret);
+  const {clusters, users} = kubeconfigSchema.parse(parse(data.value.toString()));
+  const [{cluster}] = clusters;
+  const [{user}] = users;
   const ca = cluster["certificate-authority-data"];
   const certificates = {ca, cert: user["client-certificate-data"], key: user["client-key-data"]};
   return {pairs, port: Number(new URL(cluster.server).port), certificates};
@@ -42,28 +47,28 @@ export async function readOriginal({kubernetes: {etcd, apiServer}}: Laboratory):
 
 const UID = /[0-9a-f]{8}(?=(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/g;
 
-/** An object of the cluster with a number. Name, ids and port keep their lengths, which protobuf has written before them. */
+/** Rewrites an etcd entry for another cluster. The name, UIDs and port keep their lengths, which protobuf encodes. */
 export function copyOf(
-  {key, value}: Stored,
+  {key, value}: EtcdEntry,
   number: number,
   port: {readonly from: number; readonly to: number}
-): Stored {
+): EtcdEntry {
   const text = value
     .toString("latin1")
-    .replaceAll(NAME, clusterName(number))
+    .replaceAll(TEMPLATE_NAME, clusterName(number))
     .replace(UID, number.toString(16).padStart(8, "0"))
     .replace(new RegExp(`(?<=127\\.0\\.0\\.1:|"port":)${port.from}(?!\\d)`, "g"), String(port.to));
-  return {key: key.replaceAll(NAME, clusterName(number)), value: Buffer.from(text, "latin1")};
+  return {key: key.replaceAll(TEMPLATE_NAME, clusterName(number)), value: Buffer.from(text, "latin1")};
 }
 
-const AT_ONCE = 4;
-const LOOK_MS = 2_000;
+const CONCURRENCY = 4;
+const POLL_MS = 2_000;
 
 /**
- * Adds copies, and leaves the three managers stopped: they would replace machines as unhealthy that the provider has not
- * brought back yet. The API server is down meanwhile, so that nothing sees an object without its owner.
+ * Adds copies of the template cluster. The API server is stopped meanwhile, so that no object appears without its owner.
+ * The three managers are left stopped, because they would replace machines that the provider has not yet restored.
  *
- * @param apiFlags what the API server starts with beside its own
+ * @param apiFlags Extra flags for the restarted API server.
  */
 export async function addCopies(
   laboratory: Laboratory,
@@ -75,24 +80,27 @@ export async function addCopies(
   const numbers = Array.from({length: to - from}, (_, index) => from + index);
   await Promise.all([clusterApi.core.stop(), clusterApi.kcp.stop(), clusterApi.cabpk.stop()]);
   await kubernetes.apiServer.stop();
-  await inParallel(numbers, AT_ONCE, async (number) => {
+
+  await inParallel(numbers, CONCURRENCY, async (number) => {
     for (const pair of original.pairs) {
       const {key, value} = copyOf(pair, number, {from: original.port, to: firstWorkloadPort + number});
       await kubernetes.etcd.client.put(key, value);
     }
   });
+
   await kubernetes.apiServer.start(apiFlags);
   for (const number of numbers) {
-    const isBack = async () => (await nodesAt(firstWorkloadPort + number, original, workspace.signal)) >= machinesEach;
-    await waitUntil(isBack, workspace.signal, LOOK_MS);
+    const isRestored = async () =>
+      (await countNodes(firstWorkloadPort + number, original, workspace.signal)) >= machinesEach;
+    await waitUntil(isRestored, workspace.signal, POLL_MS);
   }
 }
 
-/** Nodes of a copy, by its own API server in the provider; none while that does not answer. */
-async function nodesAt(port: number, {certificates}: Original, signal: AbortSignal): Promise<number> {
+/** Counts the nodes of the workload cluster on a port. Returns 0 if its API server does not respond yet. */
+async function countNodes(port: number, {certificates}: Original, signal: AbortSignal): Promise<number> {
   try {
-    const asked = get({host: "127.0.0.1", port, path: "/api/v1/nodes", agent: false, signal, ...certificates});
-    const [response] = await once(asked, "response");
+    const request = get({host: "127.0.0.1", port, path: "/api/v1/nodes", agent: false, signal, ...certificates});
+    const [response] = await once(request, "response");
     return z.object({items: z.array(z.unknown())}).parse(await json(response)).items.length;
   } catch {
     return 0;

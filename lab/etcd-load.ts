@@ -1,46 +1,60 @@
-// Loads an etcd with the custom resources of larger and larger fleets: `npm run measure -- etcd`.
+// Loads etcd with the custom resources of increasingly large fleets, and measures it: `npm run measure -- etcd`.
 
 import {setTimeout as sleep} from "node:timers/promises";
 import {quantile, sum} from "d3";
+import type {z} from "zod";
 import {library} from "../src/data/tables.js";
 import {kindsOf} from "../src/lib/sizing/base/context.js";
 import {type EtcdClient, startEtcd} from "./etcd.js";
 import {inParallel, type Workspace} from "./processes.js";
 import {histogramQuantile, metricsAt, processMemory} from "./readings.js";
+import type {etcdLoadRow} from "./schemas.js";
 import {type CustomResource, clustersFor, customResources, randomText, resourceJson} from "./synthetic-fleet.js";
 
-const STEPS = [10_000, 20_000, 40_000, 80_000];
-/** How often every Machine is written again before the compaction. */
-const WAVES = 2;
+const RESOURCE_COUNTS = [10_000, 20_000, 40_000, 80_000];
+/** Every Machine is rewritten this many times before compaction. */
+const UPDATE_ROUNDS = 2;
 const CONNECTIONS = 32;
-/** Longer than etcd waits before it commits what it has batched, 100 ms by default. */
+/** This delay exceeds etcd's batch commit interval, which is 100 ms by default. */
 const COMMIT_MS = 200;
 const SETTLING_COMMITS = 10;
 
-export type EtcdFigures = Awaited<ReturnType<typeof measureStep>>;
+type EtcdLoadColumns = Omit<
+  z.infer<typeof etcdLoadRow>,
+  "date" | "version" | "machine" | "source" | "section" | "kind"
+>;
 
-/** Loads an empty etcd in every step, and measures it after the load, after waves of updates, and after a defrag. */
+/** One load step produces these database sizes, memory readings and latencies. */
+export type EtcdFigures = {[Column in keyof EtcdLoadColumns]: NonNullable<EtcdLoadColumns[Column]>};
+
+/** Loads a new etcd for each fleet size, and measures it after the load, after updates, and after defragmentation. */
 export async function measureEtcd(workspace: Workspace, report: (line: string) => void): Promise<EtcdFigures[]> {
   const kinds = kindsOf((await library()).catalog, "nutanix");
-  const eachCluster = customResources(kinds, 1).length;
+  const resourcesPerCluster = customResources(kinds, 1).length;
   const rows: EtcdFigures[] = [];
-  for (const target of STEPS) {
-    const clusters = clustersFor(target, eachCluster);
+  for (const target of RESOURCE_COUNTS) {
+    const clusters = clustersFor(target, resourcesPerCluster);
     report(`etcd: ${target} custom resources of ${clusters} clusters`);
     rows.push(await measureStep(workspace, `etcd-${target}`, customResources(kinds, clusters)));
   }
   return rows;
 }
 
-async function measureStep(workspace: Workspace, id: string, resources: readonly CustomResource[]) {
+async function measureStep(
+  workspace: Workspace,
+  id: string,
+  resources: readonly CustomResource[]
+): Promise<EtcdFigures> {
   const {client, pid, address, stop} = await startEtcd(workspace, id, CONNECTIONS);
-  const writer = etcdWriter(client);
+  const writer = createWriter(client);
   const sizes = await writeAndCompact(client, writer, resources);
   const {rssMiB, anonymousMiB, peakMiB} = processMemory(pid);
-  const taken = {...writer.figures(), ...(await diskFigures(address))};
+  const latencies = {...writer.figures(), ...(await readDiskLatencies(address))};
+
   await client.defragment();
-  const defragmented = await settledSize(client);
+  const defragmented = await readSettledSize(client);
   await stop();
+
   return {
     id,
     resources: resources.length,
@@ -52,41 +66,41 @@ async function measureStep(workspace: Workspace, id: string, resources: readonly
     rssMiB: Math.round(rssMiB),
     anonymousMiB: Math.round(anonymousMiB),
     peakMiB: Math.round(peakMiB),
-    ...taken
+    ...latencies
   };
 }
 
 async function writeAndCompact(client: EtcdClient, writer: EtcdWriter, resources: readonly CustomResource[]) {
   await writer.write(resources, 0);
-  const loaded = await settledSize(client);
+  const loaded = await readSettledSize(client);
   const machines = resources.filter(({type}) => type === "Machine");
-  for (let wave = 1; wave <= WAVES; wave++) await writer.write(machines, wave / 10);
-  const waved = await settledSize(client);
+  for (let wave = 1; wave <= UPDATE_ROUNDS; wave++) await writer.write(machines, wave / 10);
+  const updated = await readSettledSize(client);
   await client.compact(writer.revision());
-  const compacted = await settledSize(client);
+  const compacted = await readSettledSize(client);
   return {
     loadedMB: megabytes(loaded.total),
     loadedInUseMB: megabytes(loaded.inUse),
-    wavesMB: megabytes(waved.total),
+    wavesMB: megabytes(updated.total),
     compactedMB: megabytes(compacted.total),
     compactedInUseMB: megabytes(compacted.inUse)
   };
 }
 
-/** Writes objects over many connections at once, and counts and times what it writes. */
+/** A writer stores objects over many concurrent connections, and records the latency of each write. */
 interface EtcdWriter {
-  /** Writes every object once; another seed gives other values. */
+  /** Writes every object once. A different seed produces different values. */
   readonly write: (resources: readonly CustomResource[], seed: number) => Promise<void>;
-  /** The latest revision written. */
+  /** Returns the latest revision that was written. */
   readonly revision: () => string;
   readonly figures: () => {puts: number; putsPerSecond: number; putP50Ms: number; putP99Ms: number};
 }
 
-function etcdWriter(client: EtcdClient): EtcdWriter {
-  const taken: number[] = [];
+function createWriter(client: EtcdClient): EtcdWriter {
+  const latenciesMs: number[] = [];
   let seconds = 0;
   let latest = "0";
-  const percentile = (share: number) => Number((quantile(taken, share) ?? Number.NaN).toFixed(2));
+  const percentile = (share: number) => Number((quantile(latenciesMs, share) ?? Number.NaN).toFixed(2));
   return {
     write: async (resources, seed) => {
       const text = randomText(seed);
@@ -95,15 +109,15 @@ function etcdWriter(client: EtcdClient): EtcdWriter {
         const value = resourceJson(resource, text);
         const start = performance.now();
         const revision = await client.put(resource.key, value);
-        taken.push(performance.now() - start);
+        latenciesMs.push(performance.now() - start);
         if (Number(revision) > Number(latest)) latest = revision;
       });
       seconds += (performance.now() - began) / 1_000;
     },
     revision: () => latest,
     figures: () => ({
-      puts: taken.length,
-      putsPerSecond: Math.round(taken.length / seconds),
+      puts: latenciesMs.length,
+      putsPerSecond: Math.round(latenciesMs.length / seconds),
       putP50Ms: percentile(0.5),
       putP99Ms: percentile(0.99)
     })
@@ -111,10 +125,10 @@ function etcdWriter(client: EtcdClient): EtcdWriter {
 }
 
 /**
- * The size once all is committed. A page that one commit frees counts as used until later ones, so a few small writes
- * go before, as a cluster has them all the time from the renewal of leases.
+ * Returns the database size after pending commits. A freed page counts as in use until later commits, so this first
+ * makes a few small writes, as lease renewals constantly do in a real cluster.
  */
-async function settledSize(client: EtcdClient): Promise<{total: number; inUse: number}> {
+async function readSettledSize(client: EtcdClient): Promise<{total: number; inUse: number}> {
   for (let commit = 0; commit < SETTLING_COMMITS; commit++) {
     await client.put("/registry/leases/settle", String(commit));
     await sleep(COMMIT_MS);
@@ -122,8 +136,8 @@ async function settledSize(client: EtcdClient): Promise<{total: number; inUse: n
   return client.size();
 }
 
-/** The 99th percentiles etcd itself counts, since it started. */
-async function diskFigures(address: string) {
+/** Reads etcd's own p99 disk latencies since it started. */
+async function readDiskLatencies(address: string) {
   const samples = await metricsAt(address);
   const p99Ms = (name: string) => Number((1_000 * histogramQuantile(samples, name, 0.99)).toFixed(2));
   return {

@@ -1,4 +1,4 @@
-// Builds etcd, Kubernetes, Cluster API and Thanos with Go, once for each version: for the laboratory, and for tests in test/cluster.
+// Builds etcd, Kubernetes, Cluster API and Thanos from source with Go, and caches each version for the lab and tests.
 
 import {execFile} from "node:child_process";
 import {createHash} from "node:crypto";
@@ -9,24 +9,24 @@ import {promisify} from "node:util";
 
 interface Project {
   readonly version: string;
-  /** Its Go modules that have programs. */
+  /** These Go modules contain the project's programs. */
   readonly modules: readonly string[];
-  /** The Go package that takes the version when it is linked; without it a program calls itself v0.0.0. */
+  /** The linker writes the version into this Go package. Without it, a program reports v0.0.0. */
   readonly versionPackage?: string;
-  /** Modules that it keeps in its own folders, and only there replaces by these: from elsewhere they are asked for by version. */
+  /** The project replaces these modules with local directories, so an outside build must pin them to a version. */
   readonly ownModules?: {readonly version: string; readonly paths: readonly string[]};
-  /** Build tags without which it does not run. */
+  /** The programs require these build tags. */
   readonly tags?: string;
-  /** What its own go.mod replaces, which counts there alone. */
+  /** These replace directives repeat those in the project's go.mod, which Go ignores in a dependency. */
   readonly replaced?: Readonly<Record<string, string>>;
-  /** A program of ours that is made of its packages. */
+  /** This Go file in lab/ is built against the project's packages. */
   readonly ownProgram?: string;
 }
 
-const staging =
+const kubernetesStagingModules =
   "api apiextensions-apiserver apimachinery apiserver cli-runtime client-go cloud-provider cluster-bootstrap code-generator component-base component-helpers controller-manager cri-api cri-client cri-streaming csi-translation-lib dynamic-resource-allocation endpointslice externaljwt kms kube-aggregator kube-controller-manager kube-proxy kube-scheduler kubectl kubelet metrics mount-utils pod-security-admission sample-apiserver streaming";
 
-/** What the laboratory builds, and in which versions. All that these need follows from them. */
+/** The lab builds these projects at these versions, which also determine the versions of their dependencies. */
 const projects = {
   etcd: {
     version: "v3.6.16",
@@ -36,7 +36,7 @@ const projects = {
     version: "v1.36.3",
     modules: ["k8s.io/kubernetes"],
     versionPackage: "k8s.io/component-base/version",
-    ownModules: {version: "v0.36.3", paths: staging.split(" ").map((name) => `k8s.io/${name}`)}
+    ownModules: {version: "v0.36.3", paths: kubernetesStagingModules.split(" ").map((name) => `k8s.io/${name}`)}
   },
   "cluster-api": {
     version: "v1.14.0",
@@ -48,7 +48,7 @@ const projects = {
   kwok: {
     version: "v0.8.0",
     modules: ["sigs.k8s.io/kwok"],
-    ownModules: {version: "v0.36.3", paths: staging.split(" ").map((name) => `k8s.io/${name}`)}
+    ownModules: {version: "v0.36.3", paths: kubernetesStagingModules.split(" ").map((name) => `k8s.io/${name}`)}
   },
   thanos: {
     version: "v0.42.4",
@@ -66,7 +66,7 @@ const projects = {
 
 type ProjectName = keyof typeof projects;
 
-/** The programs, each by its project and the Go package with its `main`. */
+/** This maps each program that the lab can build to its project and its Go main package. */
 export const programs = {
   etcd: ["etcd", "go.etcd.io/etcd/server/v3"],
   etcdctl: ["etcd", "go.etcd.io/etcd/etcdctl/v3"],
@@ -87,26 +87,27 @@ export const programs = {
 
 export type ProgramName = keyof typeof programs;
 
-interface Options {
-  /** Told what is being built, as it takes minutes the first time. */
+interface BuildOptions {
+  /** Reports each build as it starts, because the first build takes minutes. */
   readonly report?: (line: string) => void;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The path of a program, built by Go unless the user's cache has it. */
-export async function buildProgram(name: ProgramName, {report = () => {}, signal}: Options = {}): Promise<string> {
+/** Returns the path of a program, building it with Go first unless it is in the user's cache. */
+export async function buildProgram(name: ProgramName, {report = () => {}, signal}: BuildOptions = {}): Promise<string> {
   const [project, main] = programs[name];
   const {folder, version} = goModule(project);
   const built = join(folder, name);
   if (existsSync(built)) return built;
+
   const problem = await goProblem();
   if (problem) throw new Error(problem);
   report(`Building ${name} ${version}. The first time this takes minutes.`);
-  const unfinished = `${built}.${process.pid}`; // another run may build the same
+  const temporaryPath = `${built}.${process.pid}`; // Another run can build the same program concurrently.
   const {tags = ""}: Project = projects[project];
   const flags = ["-buildvcs=false", "-tags", tags, "-ldflags", `-s -w ${versionStamps(projects[project])}`];
-  await go(folder, ["build", ...flags, "-o", unfinished, main], signal);
-  renameSync(unfinished, built);
+  await go(folder, ["build", ...flags, "-o", temporaryPath, main], signal);
+  renameSync(temporaryPath, built);
   return built;
 }
 
@@ -118,13 +119,16 @@ function versionStamps({version, versionPackage}: Project): string {
     .join(" ");
 }
 
-/** The folder of the user's cache in which a project is built, another one for each change of what is built there. */
+/** Creates the cached Go module in which a project is built. Each change to its definition gets a new directory. */
 export function goModule(name: ProjectName): {folder: string; version: string} {
   const {version, modules, ownModules, replaced = {}, ownProgram}: Project = projects[name];
   const required = modules.map((path) => `require ${path} ${version}`);
-  const own = ownModules?.paths.map((path) => `replace ${path} => ${path} ${ownModules.version}`) ?? [];
-  const others = Object.entries(replaced).map(([path, by]) => `replace ${path} => ${by}`);
-  const files = {"go.mod": ["module headroom/laboratory", "go 1.26.0", ...required, ...own, ...others, ""].join("\n")};
+  const pinned = ownModules?.paths.map((path) => `replace ${path} => ${path} ${ownModules.version}`) ?? [];
+  const replacements = Object.entries(replaced).map(([path, replacement]) => `replace ${path} => ${replacement}`);
+  const files = {
+    "go.mod": ["module headroom/laboratory", "go 1.26.0", ...required, ...pinned, ...replacements, ""].join("\n")
+  };
+
   if (ownProgram) Object.assign(files, {[ownProgram]: readFileSync(new URL(ownProgram, import.meta.url), "utf8")});
   const hash = createHash("sha256").update(JSON.stringify(files)).digest("hex").slice(0, 8);
   const caches = process.env.XDG_CACHE_HOME || join(homedir(), ".cache");
@@ -136,7 +140,7 @@ export function goModule(name: ProjectName): {folder: string; version: string} {
   return {folder, version};
 }
 
-/** Runs Go in the folder of a module and gives what it printed; it notes there which packages the module needs. */
+/** Runs a Go command in a module directory and returns its output. Go can update go.mod with required packages. */
 export async function go(
   folder: string,
   [command = "", ...args]: readonly string[],
@@ -146,13 +150,13 @@ export async function go(
   const run = promisify(execFile)("go", [command, "-mod=mod", ...args], options);
   const {stdout} = await run.catch((error: Error & {stderr?: string; code?: string | number}) => {
     if (signal?.aborted) throw signal.reason;
-    const said = error.code === "ENOENT" ? "it is missing" : error.stderr || error.message;
-    throw new Error(`go ${command} failed: ${said.trimEnd().split("\n").slice(-12).join("\n")}`);
+    const reason = error.code === "ENOENT" ? "it is missing" : error.stderr || error.message;
+    throw new Error(`go ${command} failed: ${reason.trimEnd().split("\n").slice(-12).join("\n")}`);
   });
   return stdout;
 }
 
-/** Why Go cannot build the programs, or null where it can: it is missing, or older than the modules ask for. */
+/** Returns an error message if Go is missing or too old to build the programs, or null if it is usable. */
 export async function goProblem(): Promise<string | null> {
   return go(goModule("etcd").folder, ["list", "-m"]).then(
     () => null,

@@ -1,4 +1,4 @@
-// Starts a Kubernetes control plane without nodes, and talks to its API server: for Cluster API, and for tests in test/cluster.
+// Starts a local Kubernetes control plane without nodes, and provides a client for its API server.
 
 import {generateKeyPairSync, randomUUID} from "node:crypto";
 import {once} from "node:events";
@@ -10,17 +10,17 @@ import {type Etcd, startEtcd} from "./etcd.js";
 import {buildProgram} from "./go-programs.js";
 import {freePort, listens, type ServerProcess, startServer, type Workspace} from "./processes.js";
 
-/** The control plane of a management cluster as processes on 127.0.0.1: one etcd, one API server, and no nodes. */
+/** The lab's control plane consists of one etcd, API server and controller manager on 127.0.0.1, and has no nodes. */
 export interface Kubernetes {
   readonly etcd: Etcd;
   readonly apiServer: ApiServer;
   readonly controllerManager: ServerProcess;
 }
 
-/** Connections to etcd beside the API server's. */
+/** The lab opens this many etcd connections in addition to the API server's. */
 const CONNECTIONS = 4;
 
-/** Starts a control plane; the programs are built when they are first needed, which `report` is told. */
+/** Starts a local control plane. It builds any missing programs first, and announces each build through `report`. */
 export async function startKubernetes(workspace: Workspace, report?: (line: string) => void): Promise<Kubernetes> {
   const options = {signal: workspace.signal, ...(report && {report})};
   const etcd = await startEtcd(workspace, "etcd", CONNECTIONS, await buildProgram("etcd", options));
@@ -45,44 +45,49 @@ async function startControllerManager(
     `--service-account-private-key-file=${join(workspace.folder, ACCOUNTS_KEY)}`,
     `--root-ca-file=${join(workspace.folder, CERTIFICATE)}`,
     "--authentication-skip-lookup",
-    "--use-service-account-credentials" // as kubeadm has it: the manager itself may not create pods
+    "--use-service-account-credentials" // This matches kubeadm. The manager's own identity cannot create pods.
   ];
   return startServer(workspace, program, args, () => listens(port));
 }
 
 export interface ApiServer extends ServerProcess {
   readonly port: number;
-  /** As the administrator. */
+  /** This client authenticates as the administrator. */
   readonly api: ApiClient;
-  /** Path of a file by which kubectl and other programs reach it as one of the users. */
+  /** Writes a kubeconfig for the given user, and returns its path. */
   readonly kubeconfig: (user: UserName) => string;
 }
 
-/** Files of a workspace: the certificate that the API server makes for 127.0.0.1, and what signs tokens of service accounts. */
+// These files in the workspace hold the API server's self-signed certificate and the service account signing key.
 export const CERTIFICATE = "apiserver.crt";
 export const CERTIFICATE_KEY = "apiserver.key";
 const ACCOUNTS_KEY = "service-accounts.key";
 
-interface Options {
+interface ApiServerOptions {
   readonly program: string;
-  /** Address of etcd. */
+  /** This is the client URL of etcd. */
   readonly etcd: string;
-  /** Arguments beside those that a process without a machine of its own needs. */
+  /** These flags are added to those that a local API server requires. */
   readonly args: readonly string[];
 }
 
-/** Starts an API server on a free port of 127.0.0.1, and gives everybody a token. */
-export async function startApiServer(workspace: Workspace, {program, etcd, args}: Options): Promise<ApiServer> {
+/** Starts an API server on a free port of 127.0.0.1, with a static token for each lab user. */
+export async function startApiServer(
+  workspace: Workspace,
+  {program, etcd, args}: ApiServerOptions
+): Promise<ApiServer> {
   const {folder, signal} = workspace;
   const port = await freePort();
   const address = `https://127.0.0.1:${port}`;
   const certificate = join(folder, CERTIFICATE);
   const accounts = join(folder, ACCOUNTS_KEY);
+
   const {privateKey} = generateKeyPairSync("rsa", {modulusLength: 2048});
   writeFileSync(accounts, privateKey.export({type: "pkcs8", format: "pem"}), {mode: 0o600});
   const users = createUsers();
   writeFileSync(join(folder, "tokens.csv"), users.file, {mode: 0o600});
-  const all = [
+
+  const allArgs = [
     "--bind-address=127.0.0.1",
     "--advertise-address=127.0.0.1",
     `--secure-port=${port}`,
@@ -97,30 +102,32 @@ export async function startApiServer(workspace: Workspace, {program, etcd, args}
     "--endpoint-reconciler-type=none",
     ...args
   ];
-  const client = () => apiClient(address, readFileSync(certificate), users.tokens.admin, signal);
+
+  const client = () => createApiClient(address, readFileSync(certificate), users.tokens.admin, signal);
   const isReady = async () => {
     try {
       return (await client().call("/readyz")).status === 200;
     } catch {
-      return false; // it has not made its certificate yet, or does not listen
+      return false; // The server has not created its certificate yet, or is not listening.
     }
   };
-  const server = await startServer(workspace, program, all, isReady);
+  const server = await startServer(workspace, program, allArgs, isReady);
+
   const kubeconfig = (user: UserName) => {
     const file = join(folder, `${user}.kubeconfig`);
-    writeFileSync(file, kubeconfigText(address, certificate, users.tokens[user]), {mode: 0o600});
+    writeFileSync(file, formatKubeconfig(address, certificate, users.tokens[user]), {mode: 0o600});
     return file;
   };
   return Object.assign(server, {port, api: client(), kubeconfig});
 }
 
-/** The managers of Cluster API that the laboratory runs, by the names of their programs. */
+/** The lab runs these Cluster API managers, which are identified by their program names. */
 export const managerNames = ["core", "cabpk", "kcp", "infrastructure"] as const;
 
 export type ManagerName = (typeof managerNames)[number];
 type UserName = "admin" | "reader" | "controller-manager" | ManagerName;
 
-/** A throw-away token for each user, and the file that has them for the API server, with name, id and group. */
+/** Creates a temporary token for each user, and the contents of the API server's static token file. */
 function createUsers(): {tokens: Readonly<Record<UserName, string>>; file: string} {
   const users: readonly (readonly [UserName, name: string, group: string])[] = [
     ["admin", "admin", "system:masters"],
@@ -132,7 +139,7 @@ function createUsers(): {tokens: Readonly<Record<UserName, string>>; file: strin
   return {tokens, file: users.map(([id, name, group]) => `${tokens[id]},${name},${id},"${group}"\n`).join("")};
 }
 
-function kubeconfigText(address: string, certificate: string, token: string): string {
+function formatKubeconfig(address: string, certificate: string, token: string): string {
   return JSON.stringify({
     apiVersion: "v1",
     kind: "Config",
@@ -143,7 +150,7 @@ function kubeconfigText(address: string, certificate: string, token: string): st
   });
 }
 
-/** A Kubernetes object as a file has it. */
+/** A manifest is a Kubernetes object as it is written in a YAML file. */
 export interface Manifest {
   readonly apiVersion: string;
   readonly kind: string;
@@ -151,57 +158,71 @@ export interface Manifest {
   readonly [field: string]: unknown;
 }
 
-/** Talks to an API server with the token of one user. */
+/** This client calls a Kubernetes API server with the token of one user. */
 export interface ApiClient {
-  /** The answer to a call, whatever its status. */
-  readonly call: (path: string, options?: Call) => Promise<Answer>;
-  /** The JSON at a path; an error with the API server's words unless its status is 2xx. */
+  /** Sends a request and returns the response, regardless of its status. */
+  readonly call: (path: string, options?: RequestOptions) => Promise<ApiResponse>;
+  /** Returns the JSON at a path, or throws the API server's error message if the status is not 2xx. */
   readonly get: (path: string) => Promise<unknown>;
   /** Applies an object by server-side apply with strict validation. */
-  readonly apply: (manifest: Manifest) => Promise<Answer>;
+  readonly apply: (manifest: Manifest) => Promise<ApiResponse>;
 }
 
-interface Call {
+interface RequestOptions {
   readonly method?: string;
-  /** Sent as JSON. */
+  /** The body is sent as JSON. */
   readonly body?: unknown;
   readonly contentType?: string;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** What an API server answered; `warnings` are what it says beside the answer, of deprecated versions for example. */
-interface Answer {
+/** An API server response includes any Warning headers, such as those about deprecated API versions. */
+interface ApiResponse {
   readonly status: number;
   readonly body: string;
   readonly warnings: readonly string[];
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
 }
 
-/** A warning as RFC 7234 has it: a code, who says it, and a quoted text. */
+/** This matches an RFC 7234 Warning header, which consists of a code, an agent and a quoted text. */
 const WARNING = /299 \S+ "((?:[^"\\]|\\.)*)"/g;
 
-function apiClient(address: string, ca: Buffer, token: string, signal: AbortSignal): ApiClient {
-  const agent = new Agent({keepAlive: true, ca, timeout: 30_000}); // drops an idle connection before the server does
-  const call = async (path: string, {method = "GET", body, contentType, headers: own}: Call = {}) => {
-    const headers = {authorization: `Bearer ${token}`, "content-type": contentType ?? "application/json", ...own};
+function createApiClient(address: string, ca: Buffer, token: string, signal: AbortSignal): ApiClient {
+  // The timeout closes idle connections before the server does.
+  const agent = new Agent({keepAlive: true, ca, timeout: 30_000});
+
+  const call = async (
+    path: string,
+    {method = "GET", body, contentType, headers: extraHeaders}: RequestOptions = {}
+  ) => {
+    const headers = {
+      authorization: `Bearer ${token}`,
+      "content-type": contentType ?? "application/json",
+      ...extraHeaders
+    };
     const sent = request(`${address}${path}`, {method, agent, signal, headers});
-    const answered = once(sent, "response");
+    const responseEvent = once(sent, "response");
     sent.end(body === undefined ? undefined : JSON.stringify(body));
-    const [response] = await answered;
-    const warnings = Array.from(String(response.headers.warning ?? "").matchAll(WARNING), ([, said = ""]) => said);
+    const [response] = await responseEvent;
+    const warnings = Array.from(
+      String(response.headers.warning ?? "").matchAll(WARNING),
+      ([, warning = ""]) => warning
+    );
     return {status: response.statusCode, body: await text(response), warnings, headers: response.headers};
   };
-  const get = async (path: string) => JSON.parse(succeeded(path, await call(path)).body);
+
+  const get = async (path: string) => JSON.parse(requireSuccess(path, await call(path)).body);
+
   const collections = new Map<string, Promise<string>>();
   const apply = async (manifest: Manifest) => {
     const {apiVersion, kind, metadata} = manifest;
     const id = `${apiVersion} ${kind}`;
-    const known = collections.get(id) ?? collectionOf(manifest, get);
+    const known = collections.get(id) ?? discoverCollectionPath(manifest, get);
     const collection = (await known).replace("{namespace}", metadata.namespace ?? "default");
     collections.set(id, known);
     const options = "fieldManager=headroom&force=true&fieldValidation=Strict";
     const patch = {method: "PATCH", body: manifest, contentType: "application/apply-patch+yaml"}; // JSON is YAML
-    return succeeded(`${kind} ${metadata.name}`, await call(`${collection}/${metadata.name}?${options}`, patch));
+    return requireSuccess(`${kind} ${metadata.name}`, await call(`${collection}/${metadata.name}?${options}`, patch));
   };
   return {call, get, apply};
 }
@@ -210,8 +231,8 @@ interface Resources {
   readonly resources: readonly {readonly name: string; readonly kind: string; readonly namespaced: boolean}[];
 }
 
-/** The path below which the API server keeps the objects of a kind; only it knows the plural. */
-async function collectionOf({apiVersion, kind}: Manifest, get: ApiClient["get"]): Promise<string> {
+/** Returns the API path for objects of a manifest's kind. It uses discovery, because only the server knows the plural. */
+async function discoverCollectionPath({apiVersion, kind}: Manifest, get: ApiClient["get"]): Promise<string> {
   const group = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
   const {resources} = (await get(group)) as Resources;
   const resource = resources.find(({name, kind: other}) => other === kind && !name.includes("/"));
@@ -219,17 +240,17 @@ async function collectionOf({apiVersion, kind}: Manifest, get: ApiClient["get"])
   return `${group}${resource.namespaced ? "/namespaces/{namespace}" : ""}/${resource.name}`;
 }
 
-/** The answer, unless it is an error: then that, in the words of the API server. */
-function succeeded(what: string, answer: Answer): Answer {
-  if (answer.status >= 200 && answer.status < 300) return answer;
-  throw new Error(`${what}: ${messageOf(answer.body)}`, {cause: answer.status});
+/** Returns a successful response, or throws an Error with the API server's message. */
+function requireSuccess(subject: string, response: ApiResponse): ApiResponse {
+  if (response.status >= 200 && response.status < 300) return response;
+  throw new Error(`${subject}: ${parseErrorMessage(response.body)}`, {cause: response.status});
 }
 
-/** Whether an API server had no time for a call: too many requests, or its timeout, which cuts an answer off that has begun. */
-export const isTooBusy = ({cause, code}: NodeJS.ErrnoException) =>
+/** Returns whether a request failed because the API server was overloaded: throttled, timed out or cut off. */
+export const isTooBusy = ({cause, code}: NodeJS.ErrnoException): boolean =>
   cause === 429 || cause === 504 || code === "ECONNRESET";
 
-function messageOf(body: string): string {
+function parseErrorMessage(body: string): string {
   try {
     return JSON.parse(body).message ?? body;
   } catch {

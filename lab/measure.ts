@@ -1,4 +1,4 @@
-// Loads etcd, Prometheus or Cluster API on this machine and writes what they take to data/measurements: `npm run measure`.
+// Implements `npm run measure`, which load-tests etcd, Prometheus or Cluster API locally and writes data/measurements.
 
 import {spawnSync} from "node:child_process";
 import {writeFileSync} from "node:fs";
@@ -15,7 +15,7 @@ import {describeMachine, versionOf} from "./readings.js";
 const usage = `npm run measure -- etcd | prometheus
 npm run measure -- capi [--clusters 10,25,50] [--workers 2,10] [--minutes 3] [--served-versions 2] [--memory GiB] [--out folder]
 npm run measure -- capi --copies 250,500,1000 [--workers 5] [--replace percent] [--flags default | planned] [as above]`;
-const MINUTES = 20;
+const TIMEOUT_MINUTES = 20;
 
 const [subject, ...flags] = process.argv.slice(2);
 try {
@@ -28,14 +28,14 @@ try {
   process.exitCode = 1;
 }
 
-/** A line with the time, for runs that take an hour. */
+/** Prints a line with a timestamp, which helps with runs that take an hour. */
 function reportWithTime(line: string): void {
   console.log(`${new Date().toTimeString().slice(0, 8)} ${line}`);
 }
 
 type Row = Readonly<Record<string, string | number>> & {readonly id: string};
 
-/** Loads an installed program, writes its table below data/measurements anew, and prints it with what follows from it. */
+/** Load-tests an installed program, overwrites its table in data/measurements, and prints the results and their ratios. */
 async function measure<T extends Row>(
   program: string,
   debianPackage: string,
@@ -44,8 +44,9 @@ async function measure<T extends Row>(
 ): Promise<void> {
   const isMissing = spawnSync(program, ["--version"]).error !== undefined;
   if (isMissing) throw new Error(`${program} is missing: apt-get install ${debianPackage} (as root, on Debian)`);
-  const rows = await inWorkspace(MINUTES, (workspace) => load(workspace, console.log));
-  const from = {
+
+  const rows = await inWorkspace(TIMEOUT_MINUTES, (workspace) => load(workspace, console.log));
+  const provenance = {
     date: new Date().toISOString().slice(0, 10),
     version: versionOf(program),
     machine: describeMachine(tmpdir()),
@@ -53,7 +54,11 @@ async function measure<T extends Row>(
     section: `npm run measure -- ${program}`,
     kind: "measured"
   };
-  writeFileSync(`data/measurements/${program}-load.csv`, `${csvFormat(rows.map((row) => ({...row, ...from})))}\n`);
+  writeFileSync(
+    `data/measurements/${program}-load.csv`,
+    `${csvFormat(rows.map((row) => ({...row, ...provenance})))}\n`
+  );
+
   const lines = rows.flatMap(({id, ...row}) => [
     ...Object.entries(row).map(([column, value]) => [id, column, String(value)]),
     ...Object.entries(ratios({id, ...row} as T)).map(([ratio, value]) => [id, ratio, value.toFixed(3)])
@@ -61,7 +66,7 @@ async function measure<T extends Row>(
   console.log(textTable([["step", "figure", "value"], ...lines]));
 }
 
-/** What the model's factors are held against: all follow from the columns, so the table does not store them. */
+/** Calculates the ratios that the model's parameters are compared with. They are derived, so the table omits them. */
 function etcdRatios(row: EtcdFigures): Record<string, number> {
   return {
     "in use / values": row.loadedInUseMB / row.valueMB,

@@ -1,4 +1,4 @@
-// Runs servers on 127.0.0.1 that end with whoever started them: for all of this folder, and for tests with real programs.
+// Runs local servers for the lab and for tests, and makes sure that they stop when the process that started them exits.
 
 import {type ChildProcess, spawn} from "node:child_process";
 import {once, setMaxListeners} from "node:events";
@@ -10,18 +10,18 @@ import {setTimeout as sleep} from "node:timers/promises";
 import {range, sum} from "d3-array";
 import {processMemory} from "./readings.js";
 
-/** Where one measurement or test happens: a folder that goes with it, and a signal that ends it early. */
+/** A workspace holds the temporary directory, abort signal and cleanup actions of one measurement or test. */
 export interface Workspace {
   readonly folder: string;
   readonly signal: AbortSignal;
-  /** Has something undone at the end, whatever happens; what came last is undone first. */
-  readonly atEnd: (undo: () => Promise<void>) => void;
+  /** Registers a cleanup action that always runs when the workspace closes. Actions run in reverse order. */
+  readonly atEnd: (cleanup: () => Promise<void>) => void;
   readonly guard: Guard;
 }
 
 /**
- * Runs something for so many minutes at most. At its end, on an error, when the time is up and on Ctrl-C, all that it
- * started is stopped and its folder removed.
+ * Runs a function in a new workspace with a timeout in minutes. On completion, error, timeout or Ctrl-C, every process
+ * that it started is stopped and the directory is removed.
  */
 export async function inWorkspace<T>(minutes: number, run: (workspace: OpenWorkspace) => Promise<T>): Promise<T> {
   const workspace = openWorkspace(minutes);
@@ -35,55 +35,56 @@ export async function inWorkspace<T>(minutes: number, run: (workspace: OpenWorks
 }
 
 interface OpenWorkspace extends Workspace {
-  /** Ends what runs in it early, with a reason. */
+  /** Aborts the work in the workspace with the given reason. */
   readonly abort: (reason: Error) => void;
   readonly close: () => Promise<void>;
 }
 
-/** A workspace that stays open until someone closes it: for tests that share one. */
+/** Opens a workspace that the caller must close, so that several tests can share it. */
 export function openWorkspace(minutes: number): OpenWorkspace {
   const folder = mkdtempSync(join(tmpdir(), "headroom-measure-"));
   const stop = new AbortController();
-  setMaxListeners(0, stop.signal); // every open request listens to it
+  setMaxListeners(0, stop.signal); // Every open request listens to this signal.
   const end = () => stop.abort(new Error("stopped"));
-  const late = setTimeout(() => stop.abort(new Error(`not done after ${minutes} minutes`)), minutes * 60_000);
+  const timeout = setTimeout(() => stop.abort(new Error(`not done after ${minutes} minutes`)), minutes * 60_000);
   const guard = startGuard(folder);
-  const undos: (() => Promise<void>)[] = [];
+  const cleanups: (() => Promise<void>)[] = [];
   process.on("SIGINT", end).on("SIGTERM", end);
+
   const close = async () => {
-    clearTimeout(late);
-    for (const undo of undos.splice(0)) await undo();
+    clearTimeout(timeout);
+    for (const cleanup of cleanups.splice(0)) await cleanup();
     process.off("SIGINT", end).off("SIGTERM", end);
     guard.stop();
     rmSync(folder, {recursive: true, force: true});
   };
   const abort = (reason: Error) => stop.abort(reason);
-  return {folder, signal: stop.signal, atEnd: (undo) => undos.unshift(undo), guard, abort, close};
+  return {folder, signal: stop.signal, atEnd: (cleanup) => cleanups.unshift(cleanup), guard, abort, close};
 }
 
-const WEIGH_MS = 1_000;
+const MEMORY_POLL_MS = 1_000;
 
-/** Ends a workspace as soon as some processes have more resident memory together than so many GiB; Linux only. */
-export function boundMemory({abort, atEnd}: OpenWorkspace, pids: () => readonly number[], mostGiB: number): void {
-  const weigh = () => {
-    const taken = sum(pids(), (pid) => processMemory(pid).rssMiB) / 1_024;
-    if (taken <= mostGiB) return;
-    abort(new Error(`stopped: the programs took ${taken.toFixed(1)} GiB, more than ${mostGiB.toFixed(1)} (--memory)`));
+/** Aborts a workspace if the combined resident memory of the given processes exceeds a limit. Requires Linux. */
+export function boundMemory({abort, atEnd}: OpenWorkspace, pids: () => readonly number[], maxGiB: number): void {
+  const checkMemory = () => {
+    const usedGiB = sum(pids(), (pid) => processMemory(pid).rssMiB) / 1_024;
+    if (usedGiB <= maxGiB) return;
+    abort(new Error(`stopped: the programs took ${usedGiB.toFixed(1)} GiB, more than ${maxGiB.toFixed(1)} (--memory)`));
   };
-  const timer = setInterval(weigh, WEIGH_MS);
+  const timer = setInterval(checkMemory, MEMORY_POLL_MS);
   atEnd(async () => clearInterval(timer));
 }
 
-/** Ends processes when this one is gone without having ended them: after a crash or `kill -9`. */
+/** A guard is a watchdog that stops the registered processes if this process crashes or is killed. */
 interface Guard {
   readonly add: (pid: number) => void;
   readonly remove: (pid: number) => void;
-  /** Ends the guard itself; what it guards goes on. */
+  /** Stops the watchdog, and leaves the registered processes running. */
   readonly stop: () => void;
 }
 
-/** Reads the processes to end from a pipe, a line for each change; the pipe closes when its other end dies. */
-const GUARD = `
+/** This script reads the current process IDs from a pipe, and stops those processes when the pipe closes. */
+const GUARD_SCRIPT = `
 while read -r line; do pids=$line; done
 runs() { for pid in $pids; do kill -0 "$pid" && return; done; return 1; }
 [ -n "$pids" ] && kill $pids
@@ -92,77 +93,81 @@ while runs && [ "$waited" -lt 20 ]; do sleep 1; waited=$((waited + 1)); done
 runs && kill -9 $pids
 rm -rf "$0"`;
 
-/** Starts a shell that outlives this process by as long as it takes to end its children and remove their folder. */
+/** Starts a watchdog shell that outlives this process long enough to stop its children and remove their directory. */
 function startGuard(folder: string): Guard {
-  const shell = spawn("sh", ["-c", GUARD, folder], {stdio: ["pipe", "ignore", "ignore"], detached: true});
+  const shell = spawn("sh", ["-c", GUARD_SCRIPT, folder], {stdio: ["pipe", "ignore", "ignore"], detached: true});
   shell.unref();
   const pids = new Set<number>();
-  const tell = () => shell.stdin.write(`${[...pids].join(" ")}\n`);
+  const sendPids = () => shell.stdin.write(`${[...pids].join(" ")}\n`);
   return {
-    add: (pid) => pids.add(pid) && tell(),
-    remove: (pid) => pids.delete(pid) && tell(),
+    add: (pid) => pids.add(pid) && sendPids(),
+    remove: (pid) => pids.delete(pid) && sendPids(),
     stop: () => shell.kill("SIGKILL")
   };
 }
 
-/** A server that runs as a child of this process. */
+/** A server process runs as a child of this process, and can be stopped and restarted. */
 export interface ServerProcess {
-  /** Of the process that runs, or ran last. */
+  /** This is the ID of the current process, or of the last one if the server is stopped. */
   readonly pid: number;
   readonly stop: () => Promise<void>;
-  /** Starts it again as it was, with further arguments behind its own; resolves when it is ready. */
-  readonly start: (further?: readonly string[]) => Promise<void>;
+  /** Restarts the server with its original arguments plus any extra ones, and waits until it is ready. */
+  readonly start: (extraArgs?: readonly string[]) => Promise<void>;
 }
 
-interface Server {
-  /** What messages and its log call it; the program's name by default. */
+interface ServerOptions {
+  /** Messages and the log file use this name. It defaults to the program's name. */
   readonly name?: string;
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** How long a server may take until it answers; one that ended is noticed at once. */
+/** A server must become ready within this time. A server that exits is detected immediately. */
 const READY_MS = 300_000;
 const GRACE_MS = 20_000;
 
 /**
- * Starts a server and waits until it is ready: until an address answers, or until a function says so. The workspace
- * stops it if nobody did.
+ * Starts a server and waits until it is ready. `ready` is either a URL that must respond successfully or a function that
+ * must return true. The server is stopped when the workspace closes.
  */
 export async function startServer(
   {folder, signal, atEnd, guard}: Workspace,
   command: string,
   args: readonly string[],
   ready: string | (() => Promise<boolean>),
-  {name = basename(command), env = {}}: Server = {}
+  {name = basename(command), env = {}}: ServerOptions = {}
 ): Promise<ServerProcess> {
   const log = join(folder, `${name}.log`);
-  const isReady = typeof ready === "string" ? () => answers(ready) : ready;
+  const isReady = typeof ready === "string" ? () => respondsOk(ready) : ready;
   let child: ChildProcess | undefined;
   const server = {
     pid: 0,
     stop: async () => child && stopChild(child),
-    start: async (further: readonly string[] = []) => {
+    start: async (extraArgs: readonly string[] = []) => {
       const output = openSync(log, "a");
-      const started = spawn(command, [...args, ...further], {
+      const started = spawn(command, [...args, ...extraArgs], {
         cwd: folder,
         stdio: ["ignore", output, output],
         env: {PATH: process.env.PATH, ...env},
-        detached: true // or Ctrl-C would end all servers at once, before those that write to them
+        detached: true // Otherwise Ctrl-C would stop all servers at once, before the clients that write to them.
       });
       child = started;
       closeSync(output);
       await once(started, "spawn");
+
       const {pid = 0} = started;
       server.pid = pid;
       guard.add(pid);
       started.once("exit", () => guard.remove(pid));
+
       const end = Date.now() + READY_MS;
       while (!(await isReady())) {
-        if (hasEnded(started) || Date.now() > end) throw new Error(`${name} does not answer${reason(log)}`);
+        if (hasEnded(started) || Date.now() > end)
+          throw new Error(`${name} does not answer${describeStartFailure(log)}`);
         await sleep(200, undefined, {signal});
       }
     }
   };
+
   atEnd(server.stop);
   await server.start();
   return server;
@@ -181,41 +186,45 @@ function hasEnded({exitCode, signalCode}: ChildProcess): boolean {
   return exitCode !== null || signalCode !== null;
 }
 
-async function answers(address: string): Promise<boolean> {
+async function respondsOk(address: string): Promise<boolean> {
   return fetch(address).then(
     ({ok}) => ok,
     () => false
   );
 }
 
-/** Why a server did not start, from its log: a port that another program has, or else its last lines. */
-function reason(log: string): string {
+/** Explains from its log why a server did not start: either a port conflict or the last lines of the log. */
+function describeStartFailure(log: string): string {
   const text = readFileSync(log, "utf8");
-  const taken = /(\S+): bind: address already in use/.exec(text)?.[1];
-  return taken ? `: another program listens on ${taken}` : `\n${text.trimEnd().split("\n").slice(-6).join("\n")}`;
+  const busyAddress = /(\S+): bind: address already in use/.exec(text)?.[1];
+  return busyAddress
+    ? `: another program listens on ${busyAddress}`
+    : `\n${text.trimEnd().split("\n").slice(-6).join("\n")}`;
 }
 
-/** Below those that systems hand out to clients: one of them could take a port before its server does. */
-const [FIRST_PORT, PORTS] = [10_100, 9_900]; // fetch refuses 10080
+// This range is below the ephemeral ports, which a client could take before the server starts.
+// It starts above 10080, a port that fetch refuses to connect to.
+const FIRST_PORT = 10_100;
+const PORT_COUNT = 9_900;
 
-const BLOCK = 50;
+const PORT_BLOCK_SIZE = 50;
 
-/** What is left of the blocks of ports that this process has. */
-const own: number[] = [];
+/** This process has reserved these ports but has not handed them out yet. */
+const reservedPorts: number[] = [];
 
 /**
- * A port of 127.0.0.1 that is free, and that no other process of the laboratory gives out: a server may start minutes later,
- * or stop for a while. A block is that of the process that listens on its first port.
+ * Returns a free port on 127.0.0.1 that no other lab process will hand out, even if the server starts minutes later.
+ * A process reserves a block of ports by listening on the first port of the block.
  */
 export async function freePort(): Promise<number> {
-  for (let first = FIRST_PORT; first < FIRST_PORT + PORTS; first += BLOCK) {
-    if (!own.length && (await claim(first))) own.push(...range(first + 1, first + BLOCK));
-    for (let port = own.shift(); port; port = own.shift()) if (!(await listens(port))) return port;
+  for (let first = FIRST_PORT; first < FIRST_PORT + PORT_COUNT; first += PORT_BLOCK_SIZE) {
+    if (!reservedPorts.length && (await claim(first))) reservedPorts.push(...range(first + 1, first + PORT_BLOCK_SIZE));
+    for (let port = reservedPorts.shift(); port; port = reservedPorts.shift()) if (!(await listens(port))) return port;
   }
-  throw new Error(`ports ${FIRST_PORT} to ${FIRST_PORT + PORTS - 1} are taken: end other laboratories first`);
+  throw new Error(`ports ${FIRST_PORT} to ${FIRST_PORT + PORT_COUNT - 1} are taken: end other laboratories first`);
 }
 
-/** Listens on a port until it is closed or this process ends; undefined where another does. */
+/** Holds a port by listening on it until the listener is closed. Returns undefined if the port is already in use. */
 export async function claim(port: number): Promise<Listener | undefined> {
   const server = createServer((socket) => socket.destroy());
   return once(server.listen(port, "127.0.0.1").unref(), "listening").then(
@@ -224,7 +233,7 @@ export async function claim(port: number): Promise<Listener | undefined> {
   );
 }
 
-/** Whether anything listens on a port of 127.0.0.1. */
+/** Returns whether any process is listening on a port of 127.0.0.1. */
 export async function listens(port: number): Promise<boolean> {
   const socket = connect(port, "127.0.0.1");
   return once(socket, "connect").then(
@@ -233,19 +242,27 @@ export async function listens(port: number): Promise<boolean> {
   );
 }
 
-/** Asks again and again until the answer is yes; the signal ends it. */
-export async function waitUntil(isSo: () => Promise<boolean>, signal: AbortSignal, everyMs = 500): Promise<void> {
-  while (!(await isSo())) await sleep(everyMs, undefined, {signal});
+/** Polls a condition until it is true, and rejects if the signal aborts first. */
+export async function waitUntil(
+  condition: () => Promise<boolean>,
+  signal: AbortSignal,
+  intervalMs = 500
+): Promise<void> {
+  while (!(await condition())) await sleep(intervalMs, undefined, {signal});
 }
 
-/** Does a piece of work for every item, so many at a time; the first failure ends it. */
-export async function inParallel<T>(items: Iterable<T>, atOnce: number, work: (item: T) => Promise<void>) {
+/** Runs an async function for every item with limited concurrency, and stops at the first failure. */
+export async function inParallel<T>(
+  items: Iterable<T>,
+  concurrency: number,
+  work: (item: T) => Promise<void>
+): Promise<void> {
   const iterator = items[Symbol.iterator]();
   let failed = false;
   const worker = async () => {
     for (let next = iterator.next(); !next.done && !failed; next = iterator.next()) await work(next.value);
   };
-  const workers = Array.from({length: atOnce}, worker);
+  const workers = Array.from({length: concurrency}, worker);
   for (const running of workers) running.catch(() => (failed = true));
   await Promise.all(workers);
 }

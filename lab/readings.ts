@@ -1,39 +1,39 @@
-// Reads what running programs take, and describes the machine: for the measurements of this folder.
+// Reads the memory, CPU time and Prometheus metrics of running processes, and describes the machine they run on.
 
 import {execFileSync} from "node:child_process";
 import {readdirSync, readFileSync, statSync} from "node:fs";
 import {cpus, release, totalmem} from "node:os";
 import {join} from "node:path";
 
-/** Memory of a process in MiB: resident, its part that is not of files, and the most it ever was; Linux only. */
+/** Reads a process's resident, anonymous and peak memory in MiB. Requires Linux. */
 export function processMemory(pid: number): {rssMiB: number; anonymousMiB: number; peakMiB: number} {
   const status = readFileSync(`/proc/${pid}/status`, "utf8");
   const mebibytes = (line: string) => Number(new RegExp(`^${line}:\\s*(\\d+) kB`, "m").exec(status)?.[1]) / 1024;
   return {rssMiB: mebibytes("VmRSS"), anonymousMiB: mebibytes("RssAnon"), peakMiB: mebibytes("VmHWM")};
 }
 
-/** Ticks a second in which Linux counts, whatever the kernel's own clock does. */
-const TICKS = 100;
+/** Linux reports CPU time at this rate, regardless of the kernel's timer frequency. */
+const TICKS_PER_SECOND = 100;
 
-/** CPU seconds of a process since it started, and of its children that have ended; Linux only. */
+/** Reads the CPU seconds used by a process, and separately by its children that have exited. Requires Linux. */
 export function processTime(pid: number): {own: number; endedChildren: number} {
   const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
-  const [user = 0, system = 0, childrensUser = 0, childrensSystem = 0] = stat
-    .slice(stat.lastIndexOf(")") + 2) // the program's name before it may hold blanks and brackets
+  const [user = 0, system = 0, childUser = 0, childSystem = 0] = stat
+    .slice(stat.lastIndexOf(")") + 2) // Skip the program's name, which can contain spaces and parentheses.
     .split(" ")
     .slice(11, 15)
-    .map((ticks) => Number(ticks) / TICKS);
-  return {own: user + system, endedChildren: childrensUser + childrensSystem};
+    .map((ticks) => Number(ticks) / TICKS_PER_SECOND);
+  return {own: user + system, endedChildren: childUser + childSystem};
 }
 
-/** The sum of the sizes of all files below a folder, or of one file, in bytes. */
+/** Returns the size in bytes of a file, or of all files below a directory. */
 export function folderBytes(path: string): number {
   const found = statSync(path);
   if (!found.isDirectory()) return found.size;
   return readdirSync(path).reduce((sum, name) => sum + folderBytes(join(path, name)), 0);
 }
 
-/** A number that a program tells of itself in the text format of Prometheus. */
+/** A sample is one line of a metrics page in the Prometheus text format. */
 export interface Sample {
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -43,11 +43,12 @@ export interface Sample {
 const LINE = /^([a-zA-Z_:][\w:]*)(?:\{(.*)\})? ([-+]?(?:[\d.]+(?:e[-+]?\d+)?|Inf)|NaN)( \d+)?$/i;
 const LABEL = /(\w+)="((?:[^"\\]|\\.)*)"/g;
 
+/** Fetches and parses the /metrics page of the server at a base URL. */
 export async function metricsAt(address: string): Promise<Sample[]> {
   return parseMetrics(await (await fetch(`${address}/metrics`)).text());
 }
 
-/** Reads the text format of Prometheus; comments, blank lines and what it does not know are left out. */
+/** Parses the Prometheus text format, skipping comments, blank lines and unrecognized lines. */
 export function parseMetrics(text: string): Sample[] {
   return text.split("\n").flatMap((line) => {
     const [, name, labels = "", value = ""] = LINE.exec(line) ?? [];
@@ -57,34 +58,35 @@ export function parseMetrics(text: string): Sample[] {
   });
 }
 
-/** The sum of a metric over all its labels; NaN where it is not there. */
+/** Sums a metric over all its label values. Returns NaN if the metric is missing. */
 export function sumOf(samples: readonly Sample[], name: string): number {
   const found = samples.filter((sample) => sample.name === name);
   return found.length ? found.reduce((sum, {value}) => sum + value, 0) : Number.NaN;
 }
 
 /**
- * A quantile of a histogram, as `histogram_quantile()` of Prometheus estimates it: linear within the bucket, the last
- * finite bound where it falls beyond, NaN without observations.
+ * Estimates a quantile like `histogram_quantile()` in PromQL, by linear interpolation within a bucket. Returns the
+ * highest finite bound if the quantile is in the last bucket, and NaN if there are no observations.
  */
-export function histogramQuantile(samples: readonly Sample[], name: string, share: number): number {
+export function histogramQuantile(samples: readonly Sample[], name: string, quantile: number): number {
   const buckets = samples
     .filter((sample) => sample.name === `${name}_bucket`)
     .map(({labels, value}) => ({bound: readValue(labels.le ?? ""), count: value}))
     .sort((a, b) => a.bound - b.bound);
   const total = buckets.at(-1)?.count ?? 0;
   if (!total) return Number.NaN;
-  const at = buckets.findIndex(({count}) => count >= share * total);
-  const {bound: from, count: below} = buckets[at - 1] ?? {bound: 0, count: 0};
-  const {bound: to, count} = buckets[at] ?? {bound: Number.POSITIVE_INFINITY, count: total};
-  return Number.isFinite(to) ? from + ((to - from) * (share * total - below)) / (count - below) : from;
+
+  const bucketIndex = buckets.findIndex(({count}) => count >= quantile * total);
+  const {bound: from, count: below} = buckets[bucketIndex - 1] ?? {bound: 0, count: 0};
+  const {bound: to, count} = buckets[bucketIndex] ?? {bound: Number.POSITIVE_INFINITY, count: total};
+  return Number.isFinite(to) ? from + ((to - from) * (quantile * total - below)) / (count - below) : from;
 }
 
 function readValue(text: string): number {
   return Number(text.replace(/inf$/i, "Infinity"));
 }
 
-/** This machine in a few words, without its name: processor, memory, kernel, and the disk below a folder. */
+/** Describes this machine's CPU, memory, kernel and the disk that holds a directory, without revealing its host name. */
 export function describeMachine(folder: string): string {
   const cores = cpus();
   const memory = (totalmem() / 2 ** 30).toFixed(0);
@@ -99,7 +101,7 @@ function describeDisk(folder: string): string {
   return `${type} on ${disks[kind] ?? (type === "tmpfs" ? "memory" : "another device")}`;
 }
 
-/** The version a program prints, with that of Go where it names it: 3.4.23 (go1.19.8). */
+/** Returns the version that a program prints, with its Go version if it has one, such as "3.4.23 (go1.19.8)". */
 export function versionOf(command: string): string {
   const printed = execFileSync(command, ["--version"], {encoding: "utf8", stdio: ["ignore", "pipe", "ignore"]});
   const version = /version:? (\d+(?:\.\d+)+)/i.exec(printed)?.[1] ?? "unknown";

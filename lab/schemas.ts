@@ -1,15 +1,17 @@
+// Defines the row schemas of the tables in data/measurements.
+
 import {z} from "zod";
 import {date, notedRow, oneOf, orNull, quantity, sourcedRow, text, wholeNumber} from "../src/lib/catalog/read-table.js";
 
 /**
- * Clusters at rest after they were created, being created, a program restarted, objects stored with an API server alone,
- * copies of a cluster being taken over by the managers, those at rest, and some of their machines being replaced.
+ * A run measures a fleet in one of these states, in order: idle after creation, being created, restarting a manager,
+ * stored without controllers, being taken over after copying, idle after copying, and replacing machines.
  */
 const runStates = ["rest", "create", "restart", "stored", "takeover", "copied", "replace"] as const;
 
-const runParts = ["store", "fleet", "etcd", "api-server", "controller-manager", "core", "kcp", "cabpk"] as const;
+const runComponents = ["store", "fleet", "etcd", "api-server", "controller-manager", "core", "kcp", "cabpk"] as const;
 
-/** What is measured of a run, in the unit that `unit` names; memory is resident, a live heap what survives a collection. */
+/** A run measures these quantities. `memory` is resident memory, and `live-heap` is the heap after garbage collection. */
 const runQuantities = [
   "stored",
   "objects",
@@ -25,14 +27,14 @@ const runQuantities = [
   "duration"
 ] as const;
 
-/** A fleet in one state, measured for a number of seconds: with which programs, flags and machine. */
+/** A row of capi-runs.csv describes one run: the fleet, its state, the duration, and the versions, flags and machine. */
 export const capiRunRow = notedRow({
   state: oneOf(runStates),
   clusters: wholeNumber,
   machines: wholeNumber,
   controlPlaneMachines: wholeNumber,
   machineDeployments: wholeNumber,
-  /** Versions in which the API server serves Cluster API's kinds. */
+  /** The API server serves Cluster API's kinds in this many API versions. */
   servedVersions: wholeNumber,
   seconds: quantity,
   date,
@@ -41,16 +43,17 @@ export const capiRunRow = notedRow({
   machine: text
 });
 
+/** A row of capi-figures.csv holds one quantity that was measured for one component in a run. */
 export const capiFigureRow = z.strictObject({
   id: text,
   run: text,
-  of: oneOf(runParts),
+  of: oneOf(runComponents),
   quantity: oneOf(runQuantities),
   value: quantity,
   unit: oneOf(["MB", "objects", "s", "writes", "requests"])
 });
 
-/** The objects of one kind in a run, and the share of their bytes that is managedFields. */
+/** A row of capi-objects.csv gives the count and size of one kind's objects in a run, and their managedFields share. */
 export const capiObjectsRow = z.strictObject({
   id: text,
   run: text,
@@ -59,7 +62,7 @@ export const capiObjectsRow = z.strictObject({
   meanBytes: wholeNumber,
   largestBytes: wholeNumber,
   managedFieldsShare: quantity,
-  /** How often those that exist were written since each was created; not counted in every run. */
+  /** This counts the writes to the existing objects since their creation. It is null if the run did not count them. */
   writes: orNull(wholeNumber)
 });
 
@@ -69,15 +72,14 @@ export type CapiFigure = z.infer<typeof capiFigureRow>;
 
 export type CapiObjects = z.infer<typeof capiObjectsRow>;
 
-const loadRow = <T extends z.ZodRawShape>(columns: T) =>
+const createLoadRowSchema = <T extends z.ZodRawShape>(columns: T) =>
   sourcedRow(columns).extend({date, version: text, machine: text});
 
 /**
- * An etcd that `npm run measure` loaded with custom resources and then wrote all Machines of twice. Database sizes are
- * of the file and, where named so, of what is in use of it: after the load, after the waves of updates, after the
- * compaction that follows, and after a defrag.
+ * A row of etcd-load.csv describes an etcd that was loaded with custom resources, after which every Machine was updated
+ * twice. It gives the database size after the load, the updates, compaction and defragmentation.
  */
-export const etcdLoadRow = loadRow({
+export const etcdLoadRow = createLoadRowSchema({
   resources: wholeNumber,
   clusters: wholeNumber,
   valueMB: quantity,
@@ -100,11 +102,11 @@ export const etcdLoadRow = loadRow({
 });
 
 /**
- * A Prometheus that `npm run measure` had scrape a page of series. The block is what it held in memory, written to
- * disk as it does every two hours; `idleMiB` is its memory before the first scrape, `evenShare` the share of scrapes
- * that came exactly one interval after the one before.
+ * A row of prometheus-load.csv describes a Prometheus that scraped synthetic series. The `block...` columns measure its
+ * in-memory samples once written to disk. `idleMiB` is its memory before the first scrape, and `evenShare` is the
+ * fraction of scrapes that came exactly one interval after the previous scrape.
  */
-export const prometheusLoadRow = loadRow({
+export const prometheusLoadRow = createLoadRowSchema({
   series: wholeNumber,
   clusters: wholeNumber,
   intervalSeconds: wholeNumber,

@@ -1,4 +1,4 @@
-// Makes up what a fleet stores in etcd and shows to Prometheus: for etcd-load.ts and prometheus-load.ts.
+// Generates the etcd objects and Prometheus series of a synthetic fleet, for load tests without real controllers.
 
 import {randomInt, randomLcg, range} from "d3";
 import type {ObjectKind, SeriesRow} from "../src/lib/catalog/demand-schemas.js";
@@ -6,7 +6,7 @@ import type {perUnits} from "../src/lib/catalog/vocabulary.js";
 
 type Unit = (typeof perUnits)[number];
 
-/** What a cluster of the synthetic fleet consists of: 20 machines, three of them control plane, in one MachineDeployment. */
+/** Each synthetic cluster has 20 machines: 3 control plane machines and 17 workers in one MachineDeployment. */
 export const perCluster: Readonly<Record<Unit, number>> = {
   cluster: 1,
   machineDeployment: 1,
@@ -17,28 +17,28 @@ export const perCluster: Readonly<Record<Unit, number>> = {
   poolMachine: 0
 };
 
-/** One owner of rows of a table in one cluster: the third worker of cluster 7, say. Both are counted from 0. */
+/** A member identifies what an object belongs to, such as the third worker of cluster 7. Both numbers start at 0. */
 interface Member {
   readonly cluster: number;
   readonly index: number;
 }
 
-/** The rows of a table for one cluster, each as often as its owner occurs there. */
+/** Repeats each table row once for every unit that it applies to in one cluster, such as once per worker. */
 export function rowsOfCluster<T extends {per: Unit}>(rows: readonly T[], cluster: number): (Member & {row: T})[] {
   return rows.flatMap((row) => range(perCluster[row.per]).map((index) => ({cluster, index, row})));
 }
 
-/** As many whole clusters as come nearest to a target, at least one. */
-export function clustersFor(target: number, eachCluster: number): number {
-  return Math.max(1, Math.round(target / eachCluster));
+/** Returns the number of clusters whose objects or series come closest to a target count. The minimum is 1. */
+export function clustersFor(target: number, countPerCluster: number): number {
+  return Math.max(1, Math.round(target / countPerCluster));
 }
 
-/** The name of a cluster, which is that of its namespace as well. */
+/** Returns the name of a cluster, which is also the name of its namespace. */
 function clusterName(cluster: number): string {
   return `fleet-${String(cluster).padStart(5, "0")}`;
 }
 
-/** A name as Cluster API composes it; control plane machines and workers of one index differ by the suffix. */
+/** Generates an object name in the style of Cluster API, such as "fleet-00007-md-0-x7k2p-abcde" for a worker. */
 export function memberName({cluster, index}: Member, per: Unit): string {
   const name = clusterName(cluster);
   if (per === "cluster") return name;
@@ -47,7 +47,7 @@ export function memberName({cluster, index}: Member, per: Unit): string {
   return per === "worker" ? `${name}-md-0-x7k2p-${suffix}` : `${name}-cp-${suffix}`;
 }
 
-/** A custom resource to store; `bytes` is the size of its value. */
+/** A synthetic custom resource has an etcd key, and the size in `bytes` that its value must have. */
 export interface CustomResource {
   readonly cluster: number;
   readonly type: string;
@@ -56,7 +56,7 @@ export interface CustomResource {
   readonly bytes: number;
 }
 
-/** The custom resources of a fleet, cluster by cluster; Secrets and other built-in types are left out. */
+/** Lists the custom resources of a synthetic fleet by cluster. Secrets and other built-in kinds are excluded. */
 export function customResources(kinds: readonly ObjectKind[], clusters: number): CustomResource[] {
   const stored = kinds.filter(({customResource}) => customResource);
   return range(clusters).flatMap((cluster) =>
@@ -70,91 +70,93 @@ export function customResources(kinds: readonly ObjectKind[], clusters: number):
   );
 }
 
-/** Gives a text of so many characters, another one at every call. */
+/** Returns a different random string of the given length on each call. */
 export type RandomText = (length: number) => string;
 
-const POOL = 1 << 20;
+const POOL_SIZE = 1 << 20;
 const letters = "abcdefghijklmnopqrstuvwxyz0123456789-.:/ ABCDEFGHIJKLMNOPQRSTUV";
 
-/** Texts cut from a pool of 1 MiB that does not repeat; the same seed gives the same texts. */
+/** Creates a generator of strings that are cut from a random 1 MiB pool. The same seed gives the same strings. */
 export function randomText(seed: number): RandomText {
   const random = randomLcg(seed);
   const letter = randomInt.source(random)(letters.length);
-  const pool = Array.from({length: POOL}, () => letters[letter()]).join("");
+  const pool = Array.from({length: POOL_SIZE}, () => letters[letter()]).join("");
   return (length) => {
-    const start = Math.floor(random() * (POOL - length));
+    const start = Math.floor(random() * (POOL_SIZE - length));
     return pool.slice(start, start + length);
   };
 }
 
-/** The value of a custom resource: JSON of exactly its size, with a text that does not repeat. */
+/** Returns the JSON value of a custom resource, padded with random text to exactly its size. */
 export function resourceJson({type, name, cluster, bytes}: CustomResource, text: RandomText): string {
   const json = (message: string) =>
     `{"kind":"${type}","metadata":{"name":"${name}","namespace":"${clusterName(cluster)}"},"status":{"message":"${message}"}}`;
   return json(text(bytes - json("").length));
 }
 
-/** A page in the text format of Prometheus. `flips` are the places of the 0 or 1 of each series of a condition. */
+/** A metrics page is in the Prometheus text format. `flips` holds the byte offset of each condition's 0 or 1 value. */
 export interface SeriesPage {
   readonly body: Buffer;
   readonly series: number;
   readonly flips: Uint32Array;
 }
 
-/** The page of kube-state-metrics for the Cluster API objects of so many clusters. */
+/** Generates the kube-state-metrics page for the Cluster API objects of the given number of clusters. */
 export function seriesPage(rows: readonly SeriesRow[], clusters: number): SeriesPage {
-  const parts: Buffer[] = [];
+  const chunks: Buffer[] = [];
   const flips: number[] = [];
   let series = 0;
   let length = 0;
   for (let cluster = 0; cluster < clusters; cluster++) {
     const lines = rowsOfCluster(rows, cluster).flatMap(({index, row}) => seriesLines(row, {cluster, index}));
     series += lines.length;
-    parts.push(Buffer.from(`${lines.join("\n")}\n`, "latin1"));
+    chunks.push(Buffer.from(`${lines.join("\n")}\n`, "latin1"));
     for (const line of lines) {
       length += line.length + 1;
       if (line.includes("_status_condition{")) flips.push(length - 2);
     }
   }
-  return {body: Buffer.concat(parts), series, flips: Uint32Array.from(flips)};
+  return {body: Buffer.concat(chunks), series, flips: Uint32Array.from(flips)};
 }
 
 /**
- * The series of one object: for each condition three statuses and the time of the last transition, one with what the
- * object is made of, and single numbers. The names of these matter to no figure.
+ * Generates the series of one object: three statuses and a transition time per condition, one info series, and plain
+ * gauges for the remainder. The metric names do not affect the measurements.
  */
 function seriesLines({id, type, per, series, conditions}: SeriesRow, member: Member): string[] {
-  const [name, namespace] = [memberName(member, per), clusterName(member.cluster)];
+  const name = memberName(member, per);
+  const namespace = clusterName(member.cluster);
   const kind = `customresource_group="cluster.x-k8s.io",customresource_kind="${type}",customresource_version="v1beta2"`;
-  const common = `${kind},cluster_name="${namespace}",name="${name}",namespace="${namespace}",uid="${uidOf(`${id}/${name}`)}"`;
+  const common = `${kind},cluster_name="${namespace}",name="${name}",namespace="${namespace}",uid="${deriveUid(`${id}/${name}`)}"`;
   const line = (metric: string, value: number, labels = "") =>
     `capi_${type.toLowerCase()}_${metric}{${common}${labels}} ${value}`;
-  const ofConditions = range(conditions).flatMap((condition) => [
+
+  const conditionLines = range(conditions).flatMap((condition) => [
     ...["True", "False", "Unknown"].map((status) =>
       line("status_condition", Number(status === "True"), `,status="${status}",type="ConditionNumber${condition}"`)
     ),
     line("status_condition_last_transition_time", 1_790_000_000, `,status="True",type="ConditionNumber${condition}"`)
   ]);
-  const info = `,os_image="Rocky Linux 9.6 (Blue Onyx)",provider_id="nutanix://${uidOf(name)}",version="v1.34.1"`;
-  const single = range(1, series - ofConditions.length).map((number) => line(`status_number_${number}`, 1));
-  return [...ofConditions, line("info", 1, info), ...single];
+  const info = `,os_image="Rocky Linux 9.6 (Blue Onyx)",provider_id="nutanix://${deriveUid(name)}",version="v1.34.1"`;
+  const gaugeLines = range(1, series - conditionLines.length).map((number) => line(`status_number_${number}`, 1));
+  return [...conditionLines, line("info", 1, info), ...gaugeLines];
 }
 
-/** A text in the form of an UID that depends on nothing but the name (FNV-1a, four times over). */
-function uidOf(name: string): string {
-  const words = [1, 2, 3, 4].map((seed) => {
+/** Derives a deterministic UID from a name, using four FNV-1a hashes. */
+function deriveUid(name: string): string {
+  const hashes = [1, 2, 3, 4].map((seed) => {
     let hash = 2_166_136_261 ^ seed;
     for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), 16_777_619);
     return (hash >>> 0).toString(16).padStart(8, "0");
   });
-  return words.join("").replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+  return hashes.join("").replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }
 
-/** Turns the values of a share of all series, drawn from those of conditions, from 0 to 1 and back, in the page itself. */
+/** Flips randomly chosen condition values between 0 and 1 in place. `share` is a fraction of all series on the page. */
 export function changeValues({body, series, flips}: SeriesPage, share: number, random = randomLcg()): void {
   const pick = randomInt.source(random)(flips.length);
   for (let changed = 0; changed < series * share; changed++) {
-    const place = flips[pick()] ?? 0;
-    body.writeUInt8(body.readUInt8(place) ^ 1, place);
+    const offset = flips[pick()] ?? 0;
+    body.writeUInt8(body.readUInt8(offset) ^ 1, offset);
   }
 }

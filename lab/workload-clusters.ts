@@ -1,4 +1,4 @@
-// Creates workload clusters in memory and tells how far they are: for capi-load.ts, and for tests in test/cluster.
+// Creates in-memory workload clusters, deletes their workers, and reports how many are available.
 
 import {join} from "node:path";
 import {z} from "zod";
@@ -7,35 +7,35 @@ import {goModule} from "./go-programs.js";
 import type {ApiClient} from "./kubernetes.js";
 import {inParallel} from "./processes.js";
 
-/** Clusters of one shape, made from a ClusterClass: so many control plane machines, and workers in one MachineDeployment. */
+/** A lab cluster is created from a ClusterClass with these machine counts. Its workers form one MachineDeployment. */
 export interface ClusterShape {
   readonly controlPlaneMachines: number;
   readonly workers: number;
 }
 
-const CLASSES = "classes";
-const AT_ONCE = 4;
+const CLASS_NAMESPACE = "classes";
+const CONCURRENCY = 4;
 
-/** Of a cluster and its namespace; all are equally long. */
-export const clusterName = (number: number) => `fleet-${String(number).padStart(4, "0")}`;
+/** Returns the name of a workload cluster and its namespace. All names have the same length. */
+export const clusterName = (number: number): string => `fleet-${String(number).padStart(4, "0")}`;
 
-/** Installs upstream's ClusterClass for the in-memory provider, in a namespace of its own. */
+/** Installs the upstream ClusterClass for the in-memory provider in a dedicated namespace. */
 export async function installClusterClass(api: ApiClient, signal?: AbortSignal): Promise<void> {
   const file = join(await manifestsFolder(signal), "templates", "clusterclass-in-memory.yaml");
-  await api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: CLASSES}});
+  await api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: CLASS_NAMESPACE}});
   for (const manifest of readManifests(file)) {
-    await api.apply({...manifest, metadata: {...manifest.metadata, namespace: CLASSES}});
+    await api.apply({...manifest, metadata: {...manifest.metadata, namespace: CLASS_NAMESPACE}});
   }
 }
 
-/** Creates the clusters with these numbers, each in a namespace of its own. */
+/** Creates the clusters numbered from `from` up to but excluding `to`, each in its own namespace. */
 export async function createClusters(
   api: ApiClient,
   {from, to}: {readonly from: number; readonly to: number},
   shape: ClusterShape
 ): Promise<void> {
   const numbers = Array.from({length: to - from}, (_, index) => from + index);
-  await inParallel(numbers, AT_ONCE, async (number) => {
+  await inParallel(numbers, CONCURRENCY, async (number) => {
     const name = clusterName(number);
     await api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name}});
     await api.apply({
@@ -47,18 +47,19 @@ export async function createClusters(
   });
 }
 
-const names = z.object({items: z.array(z.object({metadata: z.object({name: z.string()})}))});
+const nameListSchema = z.object({items: z.array(z.object({metadata: z.object({name: z.string()})}))});
 
-/** Deletes so many workers, spread evenly over the clusters, and gives their paths. */
+/** Deletes the given number of workers, spread evenly over the clusters, and returns their API paths. */
 export async function deleteWorkers(api: ApiClient, clusters: number, workers: number): Promise<string[]> {
   const paths: string[] = [];
   for (let number = 0; number < Math.min(clusters, workers); number++) {
     const machines = `/apis/cluster.x-k8s.io/v1beta2/namespaces/${clusterName(number)}/machines`;
-    const {items} = names.parse(await api.get(`${machines}?labelSelector=cluster.x-k8s.io/deployment-name`));
-    const own = items.slice(0, Math.ceil((workers - number) / clusters));
-    paths.push(...own.map(({metadata}) => `${machines}/${metadata.name}`));
+    const {items} = nameListSchema.parse(await api.get(`${machines}?labelSelector=cluster.x-k8s.io/deployment-name`));
+    const selected = items.slice(0, Math.ceil((workers - number) / clusters));
+    paths.push(...selected.map(({metadata}) => `${machines}/${metadata.name}`));
   }
-  await inParallel(paths, AT_ONCE, async (path) => {
+
+  await inParallel(paths, CONCURRENCY, async (path) => {
     const {status, body} = await api.call(path, {method: "DELETE"});
     if (status >= 300) throw new Error(`${path} is not deleted: ${body}`);
   });
@@ -71,43 +72,44 @@ const clusterNetwork = {
   serviceDomain: "cluster.local"
 };
 
-/** The workload clusters say they run the Kubernetes of the management cluster. */
+/** Builds a cluster's topology, with the same Kubernetes version as the management cluster. */
 function topology({controlPlaneMachines, workers}: ClusterShape) {
   return {
-    classRef: {name: "in-memory", namespace: CLASSES},
+    classRef: {name: "in-memory", namespace: CLASS_NAMESPACE},
     version: goModule("kubernetes").version,
     controlPlane: {replicas: controlPlaneMachines},
     workers: {machineDeployments: [{class: "default-worker", name: "md-0", replicas: workers}]}
   };
 }
 
-const replicas = z.object({desiredReplicas: z.number().optional(), availableReplicas: z.number().optional()});
-const clusterList = z.object({
+const replicasSchema = z.object({desiredReplicas: z.number().optional(), availableReplicas: z.number().optional()});
+const clusterListSchema = z.object({
   items: z.array(
     z.object({
       status: z
         .object({
           conditions: z.array(z.object({type: z.string(), status: z.string()})).default([]),
-          controlPlane: replicas.default({}),
-          workers: replicas.default({})
+          controlPlane: replicasSchema.default({}),
+          workers: replicasSchema.default({})
         })
         .optional()
     })
   )
 });
 
-/** How far a fleet is. */
+/** A fleet's availability counts the clusters and machines that are ready. */
 interface Availability {
-  /** Clusters that are Available with every machine they want. */
+  /** This counts the clusters that are Available and have all their desired machines. */
   readonly clusters: number;
   readonly machines: number;
 }
 
+/** Counts the available workload clusters and machines. */
 export async function availabilityOf(api: ApiClient): Promise<Availability> {
-  const {items} = clusterList.parse(await api.get("/apis/cluster.x-k8s.io/v1beta2/clusters"));
+  const {items} = clusterListSchema.parse(await api.get("/apis/cluster.x-k8s.io/v1beta2/clusters"));
   const available = items.filter(
     ({status}) =>
-      status?.conditions.some(({type, status: is}) => type === "Available" && is === "True") &&
+      status?.conditions.some(({type, status: value}) => type === "Available" && value === "True") &&
       isComplete(status.controlPlane) &&
       isComplete(status.workers)
   );
@@ -117,6 +119,6 @@ export async function availabilityOf(api: ApiClient): Promise<Availability> {
   return {clusters: available.length, machines};
 }
 
-function isComplete({desiredReplicas, availableReplicas = -1}: z.infer<typeof replicas>): boolean {
+function isComplete({desiredReplicas, availableReplicas = -1}: z.infer<typeof replicasSchema>): boolean {
   return desiredReplicas === availableReplicas;
 }
