@@ -101,7 +101,9 @@ export function isQuiet(samples: readonly Sample[]): boolean {
 
 const MB_PER_MIB = 2 ** 20 / 1e6;
 
-/** Reads the resident memory of each measured process in MB: either the current value or the peak since the last reset. */
+/**
+ * Reads the resident memory of each measured process in MB: either the current value or the peak since the last reset.
+ */
 export function memoryFigures(laboratory: Laboratory, quantity: "memory" | "peak-memory"): Figure[] {
   return listComponents(laboratory).map(([component, {pid}]) => {
     const {rssMiB, peakMiB} = processMemory(pid);
@@ -163,7 +165,9 @@ export async function storedKinds(pairs: AsyncIterable<EtcdPair>): Promise<Store
   return [...kinds.values()].sort((a, b) => b.bytes - a.bytes);
 }
 
-/** Extracts the kind from an etcd key: /registry/GROUP/PLURAL/… for custom resources, or /registry/PLURAL/… otherwise. */
+/**
+ * Extracts the kind from an etcd key: /registry/GROUP/PLURAL/… for custom resources, or /registry/PLURAL/… otherwise.
+ */
 function parseKind(key: string): string {
   const [first = "", second = ""] = key.replace(/^\/registry\//, "").split("/");
   return first.includes(".") ? `${second}.${first}` : first;
@@ -175,7 +179,9 @@ function managedFieldsBytes(value: Buffer): number {
   return managedFields ? Buffer.byteLength(JSON.stringify(managedFields)) : 0;
 }
 
-/** Measures the total size and number of stored objects, the number of Cluster API objects, and etcd's database size. */
+/**
+ * Measures the total size and number of stored objects, the number of Cluster API objects, and etcd's database size.
+ */
 export async function storeFigures(laboratory: Laboratory, kinds: readonly StoredKind[]): Promise<Figure[]> {
   const {total, inUse} = await laboratory.kubernetes.etcd.client.size();
   const custom = kinds.filter(({type}) => type.endsWith(".cluster.x-k8s.io"));

@@ -21,7 +21,10 @@ const OVERHEAD_GIB = 0.2;
 const OVERHEAD_MIB_PER_CLUSTER = 1.9;
 const OVERHEAD_MIB_PER_MACHINE = 0.05;
 
-/** Estimates the peak memory of all lab processes in GiB. Copying clusters restarts the API server, which lowers its peak. */
+/**
+ * Estimates the peak memory of all lab processes in GiB. Copying clusters restarts the API server, which lowers its
+ * peak.
+ */
 export function memoryFor(fleet: Fleet, areCopies: boolean): number {
   return sum(plan(fleetOf(fleet), catalog).demand.managementClusters, (demand) => {
     const apiGB = areCopies ? demand.apiServerRestartMemoryGB : demand.apiServerMemoryGB;
@@ -50,7 +53,9 @@ export type Flags = Readonly<Record<"api-server" | "core" | "kcp" | "cabpk", rea
 
 export const noFlags: Flags = {"api-server": [], core: [], kcp: [], cabpk: []};
 
-/** Returns the flags that `headroom config` changes for a fleet, except leader election, which one replica does not use. */
+/**
+ * Returns the flags that `headroom config` changes for a fleet, except leader election, which one replica does not use.
+ */
 export function plannedFlags(fleet: Fleet): Flags {
   const planned = plan({...fleetOf(fleet), capiVersion: "v1.14"}, catalog);
   const tables = loadConfigTables(readData, listData, library);

@@ -124,7 +124,9 @@ export async function measureCapi(options: CapiOptions, report: Report): Promise
 const CREATION_CPU_SECONDS = 3.6;
 /** Creation takes at least this long even on idle cores, because control plane machines are created one at a time. */
 const MIN_CREATION_SECONDS = 95;
-/** Copying a machine and restoring it in the provider takes this long, as measured with 12,800 machines on two cores. */
+/**
+ * Copying a machine and restoring it in the provider takes this long, as measured with 12,800 machines on two cores.
+ */
 const COPY_SECONDS = 0.03;
 /** Each step spends this long on starting processes, draining queues and counting stored objects. */
 const OVERHEAD_SECONDS = 150;
@@ -149,10 +151,14 @@ function estimateSeconds(steps: readonly Step[], options: CapiOptions, slowdown 
 
 type Run = () => Promise<RunResult>;
 
-/** Observation starts after this delay, or its own duration if shorter, so that the managers finish a last reconcile. */
+/**
+ * Observation starts after this delay, or its own duration if shorter, so that the managers finish a last reconcile.
+ */
 const SETTLE_SECONDS = 45;
 
-/** Measures an empty management cluster, and then each step: growing the fleet, the fleet at rest, and manager restarts. */
+/**
+ * Measures an empty management cluster, and then each step: growing the fleet, the fleet at rest, and manager restarts.
+ */
 async function measureSteps(
   laboratory: Laboratory,
   steps: readonly Step[],

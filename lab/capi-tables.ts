@@ -137,7 +137,10 @@ export function fitText(rows: CapiRows): string {
   return textTable([["at rest", "without clusters", "a cluster", "a machine", "largest miss"], ...cells]);
 }
 
-/** Fits stored size and heap sizes to fleet size. Returns null without two fleet sizes and two machine-to-cluster ratios. */
+/**
+ * Fits stored size and heap sizes to fleet size.
+ * Returns null without two fleet sizes and two machine-to-cluster ratios.
+ */
 export function fitRows({runs, figures, objects}: CapiRows): Fit[] | null {
   const rest = runs.filter(({state}) => state === "rest");
   const stored = fitFigure("stored without events, MB", rest, ({id}) => storedMB(objects, id));

@@ -65,7 +65,7 @@ const CONCURRENCY = 4;
 const POLL_MS = 2_000;
 
 /**
- * Adds copies of the template cluster. The API server is stopped meanwhile, so that no object appears without its owner.
+ * Adds copies of the template cluster. The API server is stopped meanwhile, so no object appears without its owner.
  * The three managers are left stopped, because they would replace machines that the provider has not yet restored.
  *
  * @param apiFlags Extra flags for the restarted API server.

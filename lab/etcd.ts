@@ -17,7 +17,10 @@ const QUOTA_BYTES = 8 * 2 ** 30;
 /** This matches kubeadm. By default, etcd 3.4 keeps ten times as many Raft log entries in memory. */
 const SNAPSHOT_COUNT = 10_000;
 
-/** Starts an empty etcd and a client with the given number of connections. `program` defaults to the etcd on the PATH. */
+/**
+ * Starts an empty etcd and a client with the given number of connections.
+ * `program` defaults to the etcd on the PATH.
+ */
 export async function startEtcd(
   workspace: Workspace,
   name: string,

@@ -231,7 +231,10 @@ interface Resources {
   readonly resources: readonly {readonly name: string; readonly kind: string; readonly namespaced: boolean}[];
 }
 
-/** Returns the API path for objects of a manifest's kind. It uses discovery, because only the server knows the plural. */
+/**
+ * Returns the API path for objects of a manifest's kind.
+ * It uses discovery, because only the server knows the plural.
+ */
 async function discoverCollectionPath({apiVersion, kind}: Manifest, get: ApiClient["get"]): Promise<string> {
   const group = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
   const {resources} = (await get(group)) as Resources;

@@ -35,7 +35,9 @@ function reportWithTime(line: string): void {
 
 type Row = Readonly<Record<string, string | number>> & {readonly id: string};
 
-/** Load-tests an installed program, overwrites its table in data/measurements, and prints the results and their ratios. */
+/**
+ * Load-tests an installed program, overwrites its table in data/measurements, and prints the results and their ratios.
+ */
 async function measure<T extends Row>(
   program: string,
   debianPackage: string,

@@ -126,7 +126,7 @@ const READY_MS = 300_000;
 const GRACE_MS = 20_000;
 
 /**
- * Starts a server and waits until it is ready. `ready` is either a URL that must respond successfully or a function that
+ * Starts a server and waits until it is ready. `ready` is a URL that must respond successfully, or a function that
  * must return true. The server is stopped when the workspace closes.
  */
 export async function startServer(

@@ -37,7 +37,9 @@ export type PrometheusFigures = Omit<
   "date" | "version" | "machine" | "source" | "section" | "kind"
 >;
 
-/** Starts a new Prometheus for each fleet size, and measures it as it scrapes synthetic series without queries or rules. */
+/**
+ * Starts a new Prometheus for each fleet size, and measures it as it scrapes synthetic series without queries or rules.
+ */
 export async function measurePrometheus(
   workspace: Workspace,
   report: (line: string) => void

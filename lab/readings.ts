@@ -86,7 +86,9 @@ function readValue(text: string): number {
   return Number(text.replace(/inf$/i, "Infinity"));
 }
 
-/** Describes this machine's CPU, memory, kernel and the disk that holds a directory, without revealing its host name. */
+/**
+ * Describes this machine's CPU, memory, kernel and the disk that holds a directory, without revealing its host name.
+ */
 export function describeMachine(folder: string): string {
   const cores = cpus();
   const memory = (totalmem() / 2 ** 30).toFixed(0);

@@ -11,7 +11,10 @@ const runStates = ["rest", "create", "restart", "stored", "takeover", "copied", 
 
 const runComponents = ["store", "fleet", "etcd", "api-server", "controller-manager", "core", "kcp", "cabpk"] as const;
 
-/** A run measures these quantities. `memory` is resident memory, and `live-heap` is the heap after garbage collection. */
+/**
+ * A run measures these quantities.
+ * `memory` is resident memory, and `live-heap` is the heap after garbage collection.
+ */
 const runQuantities = [
   "stored",
   "objects",
@@ -27,7 +30,9 @@ const runQuantities = [
   "duration"
 ] as const;
 
-/** A row of capi-runs.csv describes one run: the fleet, its state, the duration, and the versions, flags and machine. */
+/**
+ * A row of capi-runs.csv describes one run: the fleet, its state, the duration, and the versions, flags and machine.
+ */
 export const capiRunRow = notedRow({
   state: oneOf(runStates),
   clusters: wholeNumber,

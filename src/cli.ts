@@ -96,7 +96,9 @@ function printError(text: string): void {
 /** Resolves the path of an input file, but leaves "-" for standard input unchanged. */
 const resolveInputPath = (file: string) => (file === INPUT ? file : resolveUserPath(file));
 
-/** Resolves a path against the directory that the user ran the command in, because npm changes the working directory. */
+/**
+ * Resolves a path against the directory that the user ran the command in, because npm changes the working directory.
+ */
 function resolveUserPath(path: string): string {
   return resolve(process.env.INIT_CWD ?? "", path);
 }

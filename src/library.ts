@@ -16,7 +16,9 @@ import {bookOfScenario} from "./lib/scenario/scenario.js";
 
 /** Options for `plan` and `planJson`. */
 export interface PlanOptions {
-  /** The date to forecast from, in ISO format, such as 2027-01-31. Required if the scenario sets growth, such as `to`. */
+  /**
+   * The date to forecast from, in ISO format, such as 2027-01-31. Required if the scenario sets growth, such as `to`.
+   */
   readonly today?: string;
 }
 

@@ -77,7 +77,9 @@ function buildSectionEntries(): Entry[] {
 
 const moduleUrl = import.meta.url;
 
-/** Extracts a page's static text: its prose, and the capitalized captions, column names and labels in its code cells. */
+/**
+ * Extracts a page's static text: its prose, and the capitalized captions, column names and labels in its code cells.
+ */
 function extractStaticText(markdown: string): string {
   const matches = markdown.matchAll(/(?:^|["`>])([A-Z][^"`<>$\n{}]+)|[{ ]([A-Z]\w+): /gm);
   return [...new Set([...matches].map(([, text, column]) => text ?? column))].join(" ");

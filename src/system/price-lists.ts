@@ -100,7 +100,10 @@ function parseAzurePrice(item: Json, {today}: ListRequest): ListedPrice[] {
   return [{instance, term, usd: retailPrice / HOURS_PER_TERM[term], allUpfront: true, asOf}];
 }
 
-/** Every standard Linux row contains these strings. Other rows are not parsed, as a region has hundreds of megabytes. */
+/**
+ * Every standard Linux row contains these strings.
+ * Other rows are not parsed, as a region has hundreds of megabytes.
+ */
 const AWS_LINUX_MARKERS = ['"Compute Instance"', '"Linux"', '"Shared"', '"Used"'];
 
 async function readAws({region, shapes, address, download}: ListRequest): Promise<ListedPrice[]> {
@@ -200,7 +203,10 @@ const GOOGLE_SKU_PATTERNS = [
   /^Commitment v\d+: (\w+)(?: AMD| Arm)? (Cpu|Ram) in /
 ];
 
-/** Records a SKU's rate. The rate that covers the fewest regions wins, so a regional rate overrides a continental one. */
+/**
+ * Records a SKU's rate.
+ * The rate that covers the fewest regions wins, so a regional rate overrides a continental one.
+ */
 function recordRate(sku: Json, region: string, rates: Map<string, Rate>): void {
   const description = asString(sku.description);
   const [, family = "", resource = ""] = GOOGLE_SKU_PATTERNS.map((name) => name.exec(description)).find(Boolean) ?? [];

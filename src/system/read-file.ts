@@ -13,7 +13,7 @@ import {fileFailure} from "./file-failure.js";
 const readBuffer = Buffer.allocUnsafe(1_000_000);
 
 /**
- * Reads a text file, or standard input for "-", and decompresses it if necessary. A file over the size limit is rejected
+ * Reads a text file, or standard input for "-", and decompresses it if necessary. An oversized file is rejected
  * without being read. A pipe or device has no known size, so it is read only until it exceeds the limit.
  *
  * @throws Error with a one-line message that says why the file cannot be read.

@@ -34,7 +34,10 @@ export function readFileIfPresent(directory: string, path: string): string | und
   }
 }
 
-/** Lists the sorted names of a directory's files, except hidden ones. Returns undefined if it is not a readable directory. */
+/**
+ * Lists the sorted names of a directory's files, except hidden ones.
+ * Returns undefined if it is not a readable directory.
+ */
 export function fileNames(path: string): string[] | undefined {
   try {
     const files = readEntries(path).filter((entry) => !entry.isDirectory() && !entry.name.startsWith("."));

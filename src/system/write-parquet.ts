@@ -32,7 +32,10 @@ export async function parquetBeside(csv: string, {force}: {force: boolean}): Pro
   };
 }
 
-/** Builds the SQL that converts CSV to Parquet. Column types are inferred from all rows, and cost is an exact decimal. */
+/**
+ * Builds the SQL that converts CSV to Parquet.
+ * Column types are inferred from all rows, and cost is an exact decimal.
+ */
 function buildCopyStatement(csv: string, parquet: string): string {
   const options = "sample_size = -1, types = {'usd_month': 'DECIMAL(18, 2)'}";
   return `COPY (SELECT * FROM read_csv(${quoteSql(csv)}, ${options})) TO ${quoteSql(parquet)} (FORMAT parquet)`;

@@ -81,7 +81,9 @@ export function parseArguments(args: readonly string[], {isTerminal = false}: Pa
   return {format, rows: flags.rows.words?.[name]?.[0], ...command} as Command;
 }
 
-/** Returns the flag for a setting, such as "--price-file", spelled as the user typed it or else by its standard name. */
+/**
+ * Returns the flag for a setting, such as "--price-file", spelled as the user typed it or else by its standard name.
+ */
 export function flagName(key: string, {releasedNames = []}: Pick<Command, "releasedNames">): string {
   const flag = flagOf(key);
   return `--${releasedNames.includes(flag) ? flag : standardFlag(flag)}`;

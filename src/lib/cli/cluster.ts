@@ -24,7 +24,7 @@ interface SnapshotContext {
 }
 
 /**
- * Reads usage snapshots from files and directories, oldest first. Warns about other files in a directory and skips them.
+ * Reads usage snapshots from files and directories, oldest first. Other files are skipped with a warning.
  *
  * @throws Error with a one-line message that names the file and the problem.
  */

@@ -76,7 +76,7 @@ const placeholders = {
 /**
  * Returns the help of a command, or the overview if no command is given.
  *
- * @param template The text of data/text/help.txt: the overview, then one section per command that starts with `== NAME`.
+ * @param template The text of data/text/help.txt: the overview, then a `== NAME` section for each command.
  */
 export function helpText(template: string, command?: string): string {
   const [overview = "", ...sections] = template.split(/^== /m);

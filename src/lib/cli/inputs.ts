@@ -174,7 +174,10 @@ async function loadBook(id: PriceBookId, command: Command, files: Files): Promis
   return book;
 }
 
-/** Reads a custom price book. If the file is a vendor quote instead, the error suggests the equivalent --prices flag. */
+/**
+ * Reads a custom price book.
+ * If the file is a vendor quote instead, the error suggests the equivalent --prices flag.
+ */
 async function readCustomBook(flag: string, file: string, builtIn: PriceBook, files: Files): Promise<PriceBook> {
   const {table, say} = files;
   const {text, notes} = await table(file, priceBookForm);

@@ -53,7 +53,10 @@ const MAX_NAMED_PRICES = 5;
 /** Rounds a price to a millionth of a dollar. */
 const roundPrice = (usd: number) => Math.round(usd * 1e6) / 1e6;
 
-/** Updates a region's built-in prices from the downloaded list. Returns the rows, and notes on changed or missing prices. */
+/**
+ * Updates a region's built-in prices from the downloaded list.
+ * Returns the rows, and notes on changed or missing prices.
+ */
 function updateRegionPrices({instances}: PriceBook, region: string, listed: readonly ListedPrice[], source: string) {
   const listedByKey = new Map(listed.map((price) => [`${price.instance} ${price.term}`, price]));
   const regionRows = instances.filter((row) => row.region === region);

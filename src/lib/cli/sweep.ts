@@ -92,7 +92,10 @@ function parseJobSettings({axes, job = "", parallelism = job, image, claim = "he
 
 type JobInput = JobSettings & {readonly grid: Grid; readonly format: SweepFormat};
 
-/** Formats the Job as YAML with instructions. Shard file names are zero-padded, so that a shell glob sorts them in order. */
+/**
+ * Formats the Job as YAML with instructions.
+ * Shard file names are zero-padded, so that a shell glob sorts them in order.
+ */
 function formatJobYaml(job: JobInput, tables: ConfigTables): string {
   return `# Each pod writes one shard to the PersistentVolumeClaim ${job.claim}.
 # The claim must already exist and must not contain shards from another sweep.

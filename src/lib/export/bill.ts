@@ -7,7 +7,9 @@ import {purchaseFor, type RollUp} from "../plan/roll-up.js";
 import {type Columns, column} from "../text/columns.js";
 import {formatList} from "../text/format.js";
 
-/** A row of the detailed BOM is one BOM line, a group of identical lines, or a cost without hardware, such as traffic. */
+/**
+ * A row of the detailed BOM is one BOM line, a group of identical lines, or a cost without hardware, such as traffic.
+ */
 export interface BillRow {
   readonly line: Pick<BillLine, "id" | "component"> & Partial<BillLine>;
   readonly lines: readonly BillLine[];

@@ -8,7 +8,10 @@ const monthPath = (path: string) => (month: GrowthMonth) => `growth.${month.flee
 const purchasedColumn = (key: "vcpu" | "memoryGiB", headings: {title: string}) =>
   column({...headings, path: monthPath(`bought.totals.${key}`)}, ({plan}) => hardwareOf(plan)[key]);
 
-/** The forecast table has these columns on the page and in the CSV file. Columns without a title are only in the CSV. */
+/**
+ * The forecast table has these columns on the page and in the CSV file.
+ * Columns without a title are only in the CSV.
+ */
 export const monthColumns: Columns<GrowthMonth> = {
   date: column({title: "Date"}, ({fleet}) => fleet.date),
   clusters: column({title: "Clusters"}, ({fleet}) => fleet.clusters),

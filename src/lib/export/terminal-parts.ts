@@ -63,7 +63,9 @@ export function actionPlan(forecast: GrowthForecast): string {
   return section("Action plan", ...steps);
 }
 
-/** Returns the headline costs in unrounded USD. Converting them before rounding gives the amounts that the site shows. */
+/**
+ * Returns the headline costs in unrounded USD. Converting them before rounding gives the amounts that the site shows.
+ */
 export function headlineCosts(money: Money): Readonly<Record<MoneyRow["id"], number>> {
   return {start: money.atStart, month: money.eachMonth, amortized: money.amortizedMonthly, total: money.tco};
 }
