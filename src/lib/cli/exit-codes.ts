@@ -10,7 +10,6 @@ import {quotaLines} from "../plan/open-quotas.js";
 import type {Plan} from "../plan/plan.js";
 import {limitUsed} from "../sizing/base/limits.js";
 import {escapeMarkdown, formatCount, formatUsd} from "../text/format.js";
-import type {Files} from "./files.js";
 import type {FailOn} from "./flags.js";
 
 /** The exit codes are a released interface. data/text/help.txt documents what each one means. */
@@ -50,7 +49,7 @@ interface CheckedPlan {
 
 interface CheckContext {
   readonly command: {readonly failOn?: FailOn | undefined};
-  readonly files: Pick<Files, "say">;
+  readonly files: {readonly say: (message: string) => void};
 }
 
 const FAILURE_PREFIX = "check failed: ";
