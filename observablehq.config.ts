@@ -1,3 +1,4 @@
+import {type RewriteStep, replaceRequired} from "./scripts/rewrite.js";
 import {movedPages} from "./src/components/moved.js";
 import {pageAt, type SitePage, sitePages} from "./src/components/site-pages.js";
 
@@ -48,6 +49,15 @@ function headerOf({menu, path}: SitePage): string {
 <span class="tools"><button type="button" class="search" aria-keyshortcuts="/">Search</button><a class="button" href="/pages/memo"${path === "pages/memo" ? ' aria-current="page"' : ""}>Decision memo</a></span></nav>`;
 }
 
+const pageHeading: RewriteStep = {
+  purpose: "group a page's heading with its lead",
+  pattern: /<h1.*?<\/h1>\s*(<p class="lead">.*?<\/p>)?/s
+};
+const headingPlaceholder: RewriteStep = {purpose: "label a heading that is loading", pattern: /<observablehq-loading>/};
+
+/** Framework marks the place of each cell with a comment that starts like this. */
+const CELL_MARKER = "<!--:";
+
 interface MarkdownIt {
   readonly renderer: {render(tokens: unknown, options: unknown, page: {readonly path: string}): string};
 }
@@ -64,10 +74,12 @@ function withAnswer<Markdown extends MarkdownIt>(markdown: Markdown): Markdown {
     const pages = sitePages.filter(({menu}) => menu && menu === current.menu);
     const links = pages.map((one) => linkTo(one, one.title, one === current));
     const tabs = links.length > 1 ? `<nav class="tabs" aria-label="${current.menu}">${links.join("")}</nav>` : "";
-    return render(tokens, options, page).replace(
-      /<h1.*?<\/h1>\s*(<p class="lead">.*?<\/p>)?/s,
-      (answer) => `<div class="answer">${answer.replace("<observablehq-loading>", "$&Calculating…")}${tabs}</div>\n`
-    );
+    return replaceRequired(pageHeading, render(tokens, options, page), (answer) => {
+      const labeled = answer.includes(CELL_MARKER)
+        ? replaceRequired(headingPlaceholder, answer, (tag) => `${tag}Calculating…`)
+        : answer;
+      return `<div class="answer">${labeled}${tabs}</div>\n`;
+    });
   };
   return markdown;
 }

@@ -7,12 +7,19 @@ import {copyFileSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {joinModules, thirdPartyNotices} from "./bundle.js";
 import {prepareCache, runLoaders, watchData} from "./framework.js";
+import {type RewriteStep, requireMatch} from "./rewrite.js";
 import {findStaleData, summarizeStaleData} from "./stale-data.js";
 
 const out = "dist";
 /** What Framework puts into every site, beside what the pages import. */
 const ofFramework = ["@observablehq/framework", "@observablehq/runtime", "@observablehq/inspector"];
 const env = {...process.env, OBSERVABLE_TELEMETRY_DISABLE: "1"};
+
+const timestamps: RewriteStep = {purpose: "remove the data loader timestamps", pattern: /"lastModified":\d+(\.\d+)?,/g};
+const inlineScripts: RewriteStep = {
+  purpose: "hash the inline scripts for the content security policy",
+  pattern: /<script(?![^>]*\ssrc=)[^>]*>([\s\S]*?)<\/script>/g
+};
 
 prepareCache();
 if (process.argv.includes("--watch")) {
@@ -39,9 +46,15 @@ if (process.argv.includes("--watch")) {
 /** Takes out the time at which a data loader ran, which Framework writes wherever a file is named; gives the pages. */
 function withoutTimes(): string[] {
   const files = readdirSync(out, {recursive: true, encoding: "utf8"});
-  return files.flatMap((file) => {
-    if (!/\.html$|^_import\/.*\.js$/.test(file)) return [];
-    const text = readFileSync(join(out, file), "utf8").replace(/"lastModified":\d+(\.\d+)?,/g, "");
+  const sources = new Map(
+    files
+      .filter((file) => /\.html$|^_import\/.*\.js$/.test(file))
+      .map((file) => [file, readFileSync(join(out, file), "utf8")])
+  );
+  requireMatch(timestamps, [...sources.values()]);
+
+  return [...sources].flatMap(([file, source]) => {
+    const text = source.replace(timestamps.pattern, "");
     writeFileSync(join(out, file), text);
     return file.endsWith(".html") ? [text] : [];
   });
@@ -52,7 +65,8 @@ function withoutTimes(): string[] {
  * each by its hash; nothing from elsewhere. Charts set styles, which hashes cannot name.
  */
 function contentSecurityPolicy(pages: readonly string[]): string {
-  const inline = pages.flatMap((html) => [...html.matchAll(/<script(?![^>]*\ssrc=)[^>]*>([\s\S]*?)<\/script>/g)]);
+  requireMatch(inlineScripts, pages);
+  const inline = pages.flatMap((html) => [...html.matchAll(inlineScripts.pattern)]);
   const scripts = new Set(inline.map(([, script = ""]) => hashOf(script)));
   // htl, and so every input of Observable, writes `onclick=${press}` as onclick="::1" for a moment, before it sets the function.
   const placeholders = Array.from({length: 40}, (_, index) => hashOf(`::${index}`));

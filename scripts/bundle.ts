@@ -7,6 +7,27 @@ import {build, type Metafile, type Plugin, transform} from "esbuild";
 import {configTables, helpTemplate, library, priceBook, verifyTables} from "../src/data/tables.js";
 import {priceBooks} from "../src/lib/catalog/price-books.js";
 import {memoize} from "../src/lib/engine/memoize.js";
+import {type RewriteStep, replaceRequired, requireMatch} from "./rewrite.js";
+
+/** The parts of Framework's output that `joinModules` relies on. */
+const steps = {
+  cellImports: {
+    purpose: "join the imports of each cell",
+    pattern: /const \[([^\]]+)\] = await Promise\.all\(\[(?:import\("[^"]+\/_(?:import|node)\/[^"]+"\),? ?)+\]\)/g
+  },
+  pageModules: {
+    purpose: "find the modules that pages load",
+    pattern: /(?:import\(|from |import |module" src=)"([^"]+)"/g
+  },
+  workers: {purpose: "find the worker modules", pattern: /import\.meta\.resolve\("([^"]+)"\)/g},
+  dynamicImports: {purpose: "find the dynamic imports", pattern: /import\("([^"]+)"\)/g},
+  staticImports: {purpose: "follow the static imports", pattern: /(?:from|import) ?"(\.[^"]+\.js)"/g},
+  frameworkPaths: {purpose: "keep Framework's own modules out of the bundles", pattern: /_observablehq/},
+  packagePaths: {purpose: "mark packages as free of side effects", pattern: /@[\d.]+\/.*\.js$/},
+  packageNames: {purpose: "list the bundled packages", pattern: /^(?:node_modules|.*\/_node)\/((?:@[^/]+\/)?[^/@]+)/},
+  preloads: {purpose: "replace the module preloads", pattern: /<link rel="modulepreload" href="([^"]+)">\n/g},
+  headEnd: {purpose: "add the module preloads", pattern: /<\/head>/}
+} as const satisfies Record<string, RewriteStep>;
 
 /**
  * Framework serves each module by itself and each package whole: some 150 requests a page. This joins the modules of a built site
@@ -19,11 +40,22 @@ export async function joinModules(out: string): Promise<string[]> {
   const files = readdirSync(out, {recursive: true, encoding: "utf8"}).map((file) => join(out, file));
   const modules = files.filter((file) => isOwn(file) && file.endsWith(".js"));
   const pages = files.filter((file) => file.endsWith(".html"));
+  const read = (file: string) => readFileSync(file, "utf8");
+  const pageTexts = pages.map(read);
+  const moduleTexts = modules.map(read);
+  for (const step of [steps.cellImports, steps.pageModules, steps.preloads]) requireMatch(step, pageTexts);
+  for (const step of [steps.workers, steps.dynamicImports, steps.staticImports, steps.frameworkPaths])
+    requireMatch(step, moduleTexts);
+  requireMatch(
+    steps.packagePaths,
+    modules.map((file) => file.replaceAll("\\", "/"))
+  );
+
   for (const page of pages) joinImports(page, out);
-  const named = pages.flatMap((file) => askedFor(file, /(?:import\(|from |import |module" src=)"([^"]+)"/g));
-  const workers = modules.flatMap((file) => askedFor(file, /import\.meta\.resolve\("([^"]+)"\)/g));
+  const named = pages.flatMap((file) => askedFor(file, steps.pageModules.pattern));
+  const workers = modules.flatMap((file) => askedFor(file, steps.workers.pattern));
   const entryPoints = [...new Set([...named, ...workers])];
-  const late = modules.flatMap((file) => askedFor(file, /import\("([^"]+)"\)/g));
+  const late = modules.flatMap((file) => askedFor(file, steps.dynamicImports.pattern));
   keepModelWhole([...entryPoints, ...late], modules);
   const {metafile} = await build({
     entryPoints,
@@ -41,6 +73,7 @@ export async function joinModules(out: string): Promise<string[]> {
   });
   for (const file of modules) if (!metafile.outputs[file]) rmSync(file);
   for (const file of pages) writeFileSync(file, withPreloads(file, metafile));
+  requireMatch(steps.packageNames, Object.keys(metafile.inputs));
   return packagesIn(metafile);
 }
 
@@ -54,7 +87,7 @@ function keepModelWhole(entries: readonly string[], modules: readonly string[]):
     if (!found) throw new Error(`the site has no module ${name}`);
     return found;
   }) as [string, string];
-  const importsOf = memoize((file: string) => askedFor(file, /(?:from|import) ?"(\.[^"]+\.js)"/g));
+  const importsOf = memoize((file: string) => askedFor(file, steps.staticImports.pattern));
   const reachedFrom = (file: string) => {
     const reached = new Set([file]);
     for (const one of reached) for (const other of importsOf(one)) reached.add(other);
@@ -78,22 +111,19 @@ function joinImports(page: string, out: string): void {
     binding.startsWith("{")
       ? binding.matchAll(/[{,] ?(\w+)/g)
       : source.matchAll(new RegExp(`\\b${binding}\\.(\\w+)`, "g"));
-  const html = source.replace(
-    /const \[([^\]]+)\] = await Promise\.all\(\[(?:import\("[^"]+\/_(?:import|node)\/[^"]+"\),? ?)+\]\)/g,
-    (imports, list: string) => {
-      const files = askedFor(page, /import\("([^"]+)"\)/g, imports);
-      const members = Array.from(list.matchAll(/\{[^}]*\}|\w+/g), ([binding], index) => {
-        const names = [...new Set(Array.from(namesIn(binding), ([, name]) => name))];
-        const module = `m${exported.length}`;
-        const from = `"./${relative(folder, files[index] ?? "")}"`;
-        exported.push(
-          `import * as _${module} from ${from};\nexport const ${module} = {${names.map((name) => `${name}: _${module}.${name}`)}};\n`
-        );
-        return `page.${module}`;
-      });
-      return `const [${list}] = await import("PAGE").then((page) => [${members}])`;
-    }
-  );
+  const html = source.replace(steps.cellImports.pattern, (imports, list: string) => {
+    const files = askedFor(page, steps.dynamicImports.pattern, imports);
+    const members = Array.from(list.matchAll(/\{[^}]*\}|\w+/g), ([binding], index) => {
+      const names = [...new Set(Array.from(namesIn(binding), ([, name]) => name))];
+      const module = `m${exported.length}`;
+      const from = `"./${relative(folder, files[index] ?? "")}"`;
+      exported.push(
+        `import * as _${module} from ${from};\nexport const ${module} = {${names.map((name) => `${name}: _${module}.${name}`)}};\n`
+      );
+      return `page.${module}`;
+    });
+    return `const [${list}] = await import("PAGE").then((page) => [${members}])`;
+  });
   if (!exported.length) return;
   const text = exported.join("");
   const name = `${basename(page, ".html")}.${createHash("sha256").update(text).digest("hex").slice(0, 8)}.js`;
@@ -118,7 +148,7 @@ const isOwn = (file: string) => /[\\/]_(import|node)[\\/]/.test(file);
 const framework: Plugin = {
   name: "framework",
   setup: ({onResolve}) =>
-    onResolve({filter: /_observablehq/}, ({path, importer}) => {
+    onResolve({filter: steps.frameworkPaths.pattern}, ({path, importer}) => {
       if (!/_import[\\/]components[\\/].+[\\/]/.test(importer)) return {path, external: true};
       return {errors: [{text: `${importer} imports observablehq:stdlib, so it must be directly in src/components`}]};
     })
@@ -128,7 +158,7 @@ const framework: Plugin = {
 const packages: Plugin = {
   name: "packages",
   setup: ({onResolve}) =>
-    onResolve({filter: /@[\d.]+\/.*\.js$/}, ({path, resolveDir}) => ({
+    onResolve({filter: steps.packagePaths.pattern}, ({path, resolveDir}) => ({
       path: resolve(resolveDir, path),
       sideEffects: false
     }))
@@ -136,7 +166,7 @@ const packages: Plugin = {
 
 /** A page that has the browser load at once what it imports at once, and not what it imports when it is asked to. */
 function withPreloads(page: string, {outputs}: Metafile): string {
-  const preload = /<link rel="modulepreload" href="([^"]+)">\n/g;
+  const preload = steps.preloads.pattern;
   const needed = new Set<string>();
   const need = (module: string) => {
     if (needed.has(module) || !outputs[module]) return;
@@ -146,9 +176,8 @@ function withPreloads(page: string, {outputs}: Metafile): string {
   for (const module of [...askedFor(page, preload), ...askedFor(page, /import\("([^"]+\/_import\/pages\/[^"]+)"\)/g)])
     need(module);
   const links = [...needed].map((path) => `<link rel="modulepreload" href="${relative(dirname(page), path)}">\n`);
-  return readFileSync(page, "utf8")
-    .replace(preload, (link, to) => (isOwn(join(dirname(page), to)) ? "" : link))
-    .replace("</head>", () => `${links.join("")}</head>`);
+  const html = readFileSync(page, "utf8").replace(preload, (link, to) => (isOwn(join(dirname(page), to)) ? "" : link));
+  return replaceRequired(steps.headEnd, html, (end) => links.join("") + end);
 }
 
 /** Reads the tables from JSON, where the sources read and check data/. */
@@ -241,9 +270,7 @@ export async function bundleLibrary(outfile: string): Promise<string[]> {
 
 /** The packages of a bundle, which Framework keeps in a folder of its own with their versions. */
 function packagesIn({inputs}: Metafile): string[] {
-  return Object.keys(inputs).flatMap(
-    (file) => /^(?:node_modules|.*\/_node)\/((?:@[^/]+\/)?[^/@]+)/.exec(file)?.[1] ?? []
-  );
+  return Object.keys(inputs).flatMap((file) => steps.packageNames.pattern.exec(file)?.[1] ?? []);
 }
 
 /**

@@ -46,7 +46,9 @@ export async function runLoaders(): Promise<void> {
 
 function loadersBelow(folder: string): string[] {
   const files = readdirSync(folder, {recursive: true, encoding: "utf8"});
-  return files.filter((file) => file.endsWith(".json.ts")).map((file) => join(folder, file));
+  const loaders = files.filter((file) => file.endsWith(".json.ts"));
+  if (!loaders.length) throw new Error(`Cannot run the data loaders: ${folder} has no *.json.ts files.`);
+  return loaders.map((file) => join(folder, file));
 }
 
 /** What a loader writes to standard output, as it does where Framework starts it. */

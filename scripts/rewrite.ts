@@ -1,0 +1,29 @@
+/**
+ * Guards the build steps that rewrite Observable Framework's output. They rely on text that Framework does not promise to
+ * keep, so a pattern that stops matching must fail the build instead of shipping a site without that step.
+ */
+
+export interface RewriteStep {
+  /** What the step does, as a verb phrase: "remove the data loader timestamps". */
+  readonly purpose: string;
+  readonly pattern: RegExp;
+}
+
+/** @throws Error if none of the texts matches the step's pattern */
+export function requireMatch({purpose, pattern}: RewriteStep, texts: readonly string[]): void {
+  if (texts.some((text) => text.search(pattern) >= 0)) return;
+  throw new Error(
+    `Cannot ${purpose}: nothing in Observable Framework's output matches ${pattern}. ` +
+      "If Framework was upgraded, update the pattern."
+  );
+}
+
+/**
+ * Replaces the step's pattern in a text, like `String.replace`.
+ *
+ * @throws Error if the pattern matches nothing
+ */
+export function replaceRequired(step: RewriteStep, text: string, replace: (match: string) => string): string {
+  requireMatch(step, [text]);
+  return text.replace(step.pattern, replace);
+}
