@@ -63,6 +63,7 @@ export function scenarioInput(catalog: Catalog, fallback = openingScenario): HTM
       return el("p", "", `${note}. `, accept);
     });
     linkProblems.replaceChildren(...problems.map((problem) => el("p", "", `${problem}.`)), ...offers);
+    document.documentElement.classList.toggle("has-link-message", linkProblems.hasChildNodes());
   }
 
   store.on("change", () => {
@@ -75,6 +76,7 @@ export function scenarioInput(catalog: Catalog, fallback = openingScenario): HTM
   report(opened);
 
   document.querySelector(".site .tools")?.append(fileMenu(store, load), shareButton(store));
+  document.querySelector("main")?.classList.add("has-scenario");
   document.querySelector("main")?.after(drawer.element);
   document.querySelector("main")?.append(toast(store), spokenHeading(), printedInputs(store), printedLink(store));
 
