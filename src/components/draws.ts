@@ -30,6 +30,12 @@ const forecaster = createWorkerQueue();
 const comparer = createWorkerQueue();
 const simulator = createWorkerQueue();
 
+/**
+ * The workers that the scale map divides its plans between. It shares them with the sliders' zones, because each new worker has
+ * to load and compile the model again.
+ */
+export const mapWorkers = [forecaster, comparer] as const;
+
 /** Asks one question. A later question on the same channel replaces one that has not started, whose promise never settles. */
 export function ask<S extends Subject>(
   queue: WorkerQueue,
@@ -51,8 +57,12 @@ export const baselineForecastOf = (input: ScenarioInput): Promise<Answers["forec
 export const exportForecastOf = (input: ScenarioInput): Promise<Answers["forecast"]> =>
   ask(forecaster, "export", input, {about: "forecast", today: today()});
 
-export const overviewDetailsOf = (input: ScenarioInput): Promise<Answers["overview"]> =>
-  ask(forecaster, "overview", input, {about: "overview", today: today()});
+/** Requests the forecast first, so that the key figures and the chart never queue behind these slower details. */
+export async function overviewDetailsOf(input: ScenarioInput): Promise<Answers["overview"]> {
+  const forecast = forecastOf(input);
+  const details = ask(forecaster, "overview", input, {about: "overview", today: today()});
+  return (await Promise.all([details, forecast]))[0];
+}
 
 export const paymentsOf = (input: ScenarioInput): Promise<Answers["money"]> =>
   ask(forecaster, "money", input, {about: "money", today: today()});

@@ -7,11 +7,9 @@ import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {type FleetPoint, type FleetSummary, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
 import {fleetKey} from "../../lib/sweep/map-grid.js";
-import {ask, createWorkerQueue} from "../draws.js";
+import {ask, mapWorkers} from "../draws.js";
 import type {LivePlan} from "../live-plan.js";
 import {today} from "../today.js";
-
-const workers = [createWorkerQueue(), createWorkerQueue()] as const;
 
 /** Small batches keep both workers busy, and let an outdated calculation stop soon. */
 const BATCH_SIZE = 12;
@@ -41,7 +39,7 @@ export class FleetPlanner {
   /** Plans the fleets that are not known yet. It stops early if the signal aborts. */
   async plan(fleets: readonly FleetPoint[], {channel, isPriced, signal}: PlanOptions): Promise<void> {
     const waiting = fleets.filter((fleet) => !this.lookUp(fleet, isPriced));
-    const running = workers.map(async (worker) => {
+    const running = mapWorkers.map(async (worker) => {
       while (waiting.length && !signal?.aborted) {
         const batch = waiting.splice(0, BATCH_SIZE).map(({clusters, machines}) => ({clusters, machines}));
         const summaries = await ask(worker, channel, this.#settings, {about: "fleets", fleets: batch, isPriced});
@@ -65,6 +63,6 @@ export async function planGrowthPath(input: ScenarioInput, catalog: Catalog): Pr
   const scenario = completeScenario(input, catalog);
   const path = growthPath(scenario, today());
   const fleets = path.map(({clusters, machines, classes}) => ({clusters, machines, classes}));
-  const summaries = await ask(workers[0], "path", scenario, {about: "fleets", fleets, isPriced: false});
+  const summaries = await ask(mapWorkers[0], "path", scenario, {about: "fleets", fleets, isPriced: false});
   return summaries.map((summary, month) => ({...summary, date: path[month]?.date ?? ""}));
 }
