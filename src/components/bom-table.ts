@@ -20,10 +20,11 @@ import {GLOBAL} from "../lib/scenario/parse.js";
 import {type Currency, formatAmount} from "../lib/text/currency.js";
 import {formatNumber} from "../lib/text/format.js";
 import {delta, moneyDelta} from "./delta.js";
-import {button, type Child, deferred, el, segmentedControl} from "./dom.js";
+import {button, type Child, deferred, el, type LiveSection, segmentedControl} from "./dom.js";
 import {exportForecastOf} from "./draws.js";
 import {fileName, save} from "./files.js";
 import {type Background, bomOf, type LivePlan} from "./live-plan.js";
+import {patchChildren} from "./patch.js";
 import {explainableNumber, scrolling} from "./table.js";
 
 export interface BomView {
@@ -65,26 +66,29 @@ export const groupingNames: Readonly<Record<Grouping, string>> = {
   line: "All line items"
 };
 
-/** The choice outlives the table, which is rebuilt on every change. */
-let grouping: Grouping = "tier";
+/** Creates the Overview's BOM section, with its heading, grouping control and export button. */
+export function bomSection(title: string, exportText: string): LiveSection<BomView> {
+  const element = el("div", "");
+  let grouping: Grouping = "tier";
 
-/** @param actions further controls for the heading row */
-export function bomSection(view: BomView, title: string, actions?: Child): HTMLElement {
-  const root = el("div", "");
-  const render = () => {
+  function show(view: BomView): void {
     const select = (next: Grouping) => {
       grouping = next;
-      render();
+      show(view);
     };
-    const controls = el("span", "actions", segmentedControl("Group the BOM", groupingNames, grouping, select), actions);
-    root.replaceChildren(
+    const groupBy = segmentedControl("Group the BOM", groupingNames, grouping, select);
+    const controls = el("span", "actions", groupBy, exportBomButton(view.live, exportText, ""));
+    patchChildren(element, [
       el("div", "section-head", el("h2", "", title), controls),
       bomTable(view, grouping),
       bomFootnote(view)
-    );
-  };
-  render();
-  return root;
+    ]);
+
+    // The table may have outgrown the box that it was patched into.
+    for (const box of element.querySelectorAll<HTMLElement>(".table")) scrolling(box);
+  }
+
+  return {element, show};
 }
 
 interface NumberColumn {

@@ -2,6 +2,12 @@
 
 export type Child = Node | string | false | undefined | readonly Child[];
 
+/** A part of a page that stays in the document and is updated in place. */
+export interface LiveSection<State> {
+  readonly element: HTMLElement;
+  readonly show: (state: State) => void;
+}
+
 /** Creates an element. A string as the second argument is its class. */
 export function el<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
@@ -26,7 +32,7 @@ function appendChildren(parent: Element, children: readonly Child[]): void {
 
 export function button(text: Child, onClick: () => void, className = ""): HTMLButtonElement {
   const element = el("button", {type: "button", class: className || undefined}, text);
-  element.addEventListener("click", onClick);
+  element.onclick = () => void onClick(); // a property, so that `patchChildren` can copy it
   return element;
 }
 

@@ -1,6 +1,7 @@
 /** What every page has: links that take the scenario along, the search, and sections that open for their address. */
 
 import {unbroken} from "../lib/text/unbroken.js";
+import {controlName} from "./patch.js";
 
 const SETTLING_MS = 10_000;
 
@@ -62,17 +63,15 @@ new MutationObserver(followHeading).observe(heading, {childList: true, subtree: 
 
 /** What has the focus keeps it where a cell puts a new element in its place: a box, a button or a number of the same name. */
 let focused: HTMLElement | undefined;
-const nameOf = (element: HTMLElement) =>
-  element.id || element.dataset.explain || element.ariaLabel || element.textContent;
 document.addEventListener("focusin", ({target}) => {
   focused = target instanceof HTMLElement ? target : undefined;
 });
 new MutationObserver(() => {
   if (!focused || focused.isConnected || document.activeElement !== document.body) return;
   const {tagName} = focused;
-  const name = nameOf(focused);
+  const name = controlName(focused);
   const next = [...document.querySelectorAll<HTMLElement>(`#observablehq-main ${tagName}`)].find(
-    (one) => nameOf(one) === name
+    (one) => controlName(one) === name
   );
   next?.focus({preventScroll: true});
 }).observe(document.body, {childList: true, subtree: true});

@@ -104,6 +104,7 @@ const overflow = new ResizeObserver((entries) => {
 
 /** Has a box take the focus only while there is something to scroll in it. */
 export function scrolling(box: HTMLElement): HTMLElement {
+  overflow.unobserve(box); // so that calling this again checks the box again
   overflow.observe(box);
   return box;
 }

@@ -17,11 +17,18 @@ import {GLOBAL} from "../../lib/scenario/parse.js";
 import {convertAmounts, formatAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
 import {delta} from "../delta.js";
-import {button, type Child, deferred, el, segmentedControl} from "../dom.js";
+import {button, type Child, deferred, el, type LiveSection, segmentedControl} from "../dom.js";
 import {siteRoot} from "../explain.js";
 import {fileName, save} from "../files.js";
 import {type Background, bomOf, type LivePlan} from "../live-plan.js";
+import {patchChildren} from "../patch.js";
 import {change} from "../scenario.js";
+
+export interface ArchitectureState {
+  readonly live: LivePlan;
+  readonly baseline: LivePlan;
+  readonly details: Background<OverviewDetails> | undefined;
+}
 
 interface Diagram {
   readonly live: LivePlan;
@@ -31,9 +38,6 @@ interface Diagram {
   readonly blastRadius: BlastRadius | undefined;
   readonly onSelectRegion: (name: string) => void;
 }
-
-/** The region whose failure is shown. The choice outlives the diagram, which is rebuilt on every change. */
-let failedRegion: string | undefined;
 
 /** A pool with more VMs than this is drawn as a bar with a count. */
 const MAX_SQUARES = 24;
@@ -50,39 +54,40 @@ const clusterTiers: readonly TierId[] = [
   "hosted-control-planes"
 ];
 
-export function architectureSection(
-  live: LivePlan,
-  baseline: LivePlan,
-  details?: Background<OverviewDetails>
-): HTMLElement {
-  const bom = bomOf(live, live.currency);
-  const before = bomOf(baseline, live.currency);
-  const architecture = buildArchitecture(live.plan, bom);
-  const drawing = el("div", "");
-  const status = el("p", {class: "blast-radius", role: "status"});
+export function architectureSection(): LiveSection<ArchitectureState> {
+  const element = el("div", "architecture");
+  /** The region whose failure is shown. */
+  let failedRegion: string | undefined;
 
-  function onSelectRegion(name: string): void {
-    failedRegion = failedRegion === name ? undefined : name;
-    render();
-  }
-
-  /** Redraws the regions. The status line stays in place, so that screen readers announce its new text. */
-  function render(): Diagram {
+  function show(state: ArchitectureState): void {
+    const {live, baseline, details} = state;
+    const bom = bomOf(live, live.currency);
+    const before = bomOf(baseline, live.currency);
+    const architecture = buildArchitecture(live.plan, bom);
     const blastRadius = failedRegion === undefined ? undefined : findBlastRadius(failedRegion, live.plan, live.catalog);
+    const onSelectRegion = (name: string) => {
+      failedRegion = failedRegion === name ? undefined : name;
+      show(state);
+    };
+
     const diagram = {live, bom, before, details, blastRadius, onSelectRegion};
     const regions = architecture.regions.map((region) => regionBox(region, diagram));
     const isConnected = architecture.global.length > 0 && regions.length <= MAX_CONNECTED_REGIONS;
-    drawing.replaceChildren(
-      globalTier(architecture, diagram),
-      el("div", isConnected ? "regions connected" : "regions", regions)
-    );
-    status.replaceChildren(el("span", "", describeBlastRadius(blastRadius)));
-    return diagram;
+    const legend = clusterTiers.map((tier) => poolLegend(tier, diagram));
+    patchChildren(element, [
+      heading(live, architecture),
+      el("p", {class: "blast-radius", role: "status"}, el("span", "", describeBlastRadius(blastRadius))),
+      el(
+        "div",
+        "",
+        globalTier(architecture, diagram),
+        el("div", isConnected ? "regions connected" : "regions", regions)
+      ),
+      el("div", "pools", legend)
+    ]);
   }
 
-  const diagram = render();
-  const legend = clusterTiers.map((tier) => poolLegend(tier, diagram));
-  return el("div", "architecture", heading(live, architecture), status, drawing, el("div", "pools", legend));
+  return {element, show};
 }
 
 function heading({plan}: LivePlan, architecture: Architecture): HTMLElement {
@@ -160,7 +165,7 @@ function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
     remote,
     el("small", "fleet", fleet)
   );
-  box.addEventListener("click", () => onSelectRegion(name));
+  box.onclick = () => onSelectRegion(name);
   return box;
 }
 
