@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {stepLists} from "../../../src/lib/operations/checklists/checklists.js";
 import {planValues} from "../../../src/lib/operations/checklists/values.js";
 import {explain} from "../../../src/lib/plan/explain.js";
@@ -8,11 +8,11 @@ import {presets} from "../../../src/lib/scenario/scenario.js";
 import {catalog, operations} from "../../library.js";
 import {plainText} from "../../plain-text.js";
 
-const groupsOf = (input: ScenarioInput, list = 0) =>
+const listGroups = (input: ScenarioInput, list = 0) =>
   stepLists(plan(input, catalog), operations, catalog)[list]?.groups ?? [];
-const stepsOf = (input: ScenarioInput, list = 0) =>
-  groupsOf(input, list).flatMap(({steps}) => steps.map((step) => ({...step, text: plainText(step.text)})));
-const textOf = (input: ScenarioInput, id: string) => stepsOf(input).find((step) => step.id === id)?.text;
+const listSteps = (input: ScenarioInput, list = 0) =>
+  listGroups(input, list).flatMap(({steps}) => steps.map((step) => ({...step, text: plainText(step.text)})));
+const stepText = (input: ScenarioInput, id: string) => listSteps(input).find((step) => step.id === id)?.text;
 const layouts: readonly ScenarioInput[] = [
   ...presets.map(({input}) => input),
   {clusters: 300, layout: "regional", regions: ["a", "b", "c"].map((name) => ({name, share: 1 / 3}))},
@@ -23,90 +23,94 @@ const layouts: readonly ScenarioInput[] = [
   ...[20, 60, 300, 1_000, 5_000].map((clusters) => ({clusters, provider: "aws", managedControlPlane: true}) as const)
 ];
 
-test("stepLists(plan, tables) begins with the action plan of the tier, as long as S001 says", () => {
-  const regions = ["a", "b"].map((name) => ({name, share: 0.5}));
-  const length = (clusters: number) => {
-    const input: ScenarioInput = {clusters, regions, basis: "guide"};
-    const [first] = stepLists(plan(input, catalog), operations, catalog);
-    return [first?.title, groupsOf(input).length, stepsOf(input).length];
-  };
-  expect(length(10)).toEqual(["Action plan: Small scale tier (4 weeks)", 3, 11]);
-  expect(length(60)).toEqual(["Action plan: Medium scale tier (8 weeks)", 4, 13]);
-  expect(length(300)).toEqual(["Action plan: Large scale tier (10 weeks)", 5, 14]);
-  expect(length(1_000)).toEqual(["Action plan: XL scale tier (12 weeks)", 4, 12]);
-  expect(length(5_000)).toEqual(["Action plan: Extreme scale tier (8 months)", 4, 11]);
-});
+describe("operations checklists", () => {
+  test("start with the guide's action plan for the scale tier", () => {
+    const regions = ["a", "b"].map((name) => ({name, share: 0.5}));
+    const length = (clusters: number) => {
+      const input: ScenarioInput = {clusters, regions, basis: "guide"};
+      const [first] = stepLists(plan(input, catalog), operations, catalog);
+      return [first?.title, listGroups(input).length, listSteps(input).length];
+    };
+    expect(length(10)).toEqual(["Action plan: Small scale tier (4 weeks)", 3, 11]);
+    expect(length(60)).toEqual(["Action plan: Medium scale tier (8 weeks)", 4, 13]);
+    expect(length(300)).toEqual(["Action plan: Large scale tier (10 weeks)", 5, 14]);
+    expect(length(1_000)).toEqual(["Action plan: XL scale tier (12 weeks)", 4, 12]);
+    expect(length(5_000)).toEqual(["Action plan: Extreme scale tier (8 months)", 4, 11]);
+  });
 
-test("stepLists(plan, tables) fills in the values of the plan", () => {
-  expect(textOf({clusters: 300, machines: 6_000, basis: "guide"}, "large-2/nodes")).toBe(
-    "5 control plane nodes (at least 16 vCPU and 64 GiB each) and 12 workers. Total: 22 nodes, 360 vCPU and 1,360 GiB RAM."
-  );
-  expect(textOf({clusters: 300, machines: 6_000, basis: "guide"}, "large-2/disks")).toContain(
-    "500 IOPS and a WAL fsync p99 below 5 ms"
-  );
-  expect(textOf({clusters: 300, machines: 6_000, basis: "guide"}, "large-1/sharding")).toContain(
-    "1 management cluster and 1 shard per management cluster"
-  );
-});
-
-test("no step and no check of any layout has a place that the plan cannot fill", () => {
-  for (const input of layouts)
-    for (const list of [0, 1, 2]) {
-      const texts = stepsOf(input, list).map(({id, text}) => `${id}: ${text}`);
-      expect(texts.filter((text) => /[{}[\]]|NaN|undefined/.test(text))).toEqual([]);
-    }
-});
-
-test("a check has the query that measures it", () => {
-  const [check] = stepsOf({clusters: 60}, 1).filter(({id}) => id === "capi/oom");
-  expect(check?.command).toBe(operations.queries.find(({id}) => id === "oom-kills")?.expr);
-});
-
-test("every value is used", () => {
-  const texts = operations.steps.map(({text}) => text).join("\n");
-  expect(operations.stepValues.filter(({id}) => !new RegExp(`\\{${id}[ }]`).test(texts))).toEqual([]);
-});
-
-test("every number that is filled in explains itself, with the same value", () => {
-  for (const input of [{clusters: 20}, {clusters: 300}, layouts[5] ?? {}, {clusters: 3_000, machines: 60_000}]) {
-    const planned = plan(input, catalog);
-    const valueFor = planValues(planned, operations, catalog);
-    for (const {id} of operations.stepValues) {
-      const {filling, path} = valueFor(id);
-      if (!path) continue;
-      const explained = explain(planned, catalog, path).value;
-      const shown = typeof filling === "number" ? filling : Number.parseFloat(String(filling)) / 100;
-      expect(Math.abs(shown - explained), `${id} at ${path}`).toBeLessThanOrEqual(Math.max(0.5, 0.01 * explained));
-    }
-  }
-});
-
-test("stepLists(plan, tables) asks nobody to build or watch what a cloud runs", () => {
-  const cloud = {provider: "aws", priceBook: "aws", managedControlPlane: true, platform: "cluster-api"} as const;
-  const fleet: ScenarioInput = {clusters: 250, machines: 5_000, ...cloud};
-  // two workers of the smallest size, 4 vCPU and 16 GiB each
-  expect(textOf(fleet, "large-2/nodes")).toBe(
-    "2 workers. Total: 2 nodes, 8 vCPU and 32 GiB RAM. The cloud provider runs the control plane."
-  );
-  for (const clusters of [20, 60, 250, 1_000, 5_000]) {
-    const steps = [0, 2].flatMap((list) =>
-      stepsOf({clusters, ...cloud}, list).map(({title, text}) => `${title}: ${text}`)
+  test("include the plan's node counts, disk targets and shard counts", () => {
+    expect(stepText({clusters: 300, machines: 6_000, basis: "guide"}, "large-2/nodes")).toBe(
+      "5 control plane nodes (at least 16 vCPU and 64 GiB each) and 12 workers. Total: 22 nodes, 360 vCPU and 1,360 GiB RAM."
     );
-    expect(steps.filter((text) => /control plane nodes|API servers|\betcd (size|members|below)/.test(text))).toEqual(
-      []
+    expect(stepText({clusters: 300, machines: 6_000, basis: "guide"}, "large-2/disks")).toContain(
+      "500 IOPS and a WAL fsync p99 below 5 ms"
     );
-    const checks = stepsOf({clusters, ...cloud}, 1);
-    expect(checks.filter(({id}) => id.startsWith("etcd/") || id === "software/quota")).toEqual([]);
-  }
+    expect(stepText({clusters: 300, machines: 6_000, basis: "guide"}, "large-1/sharding")).toContain(
+      "1 management cluster and 1 shard per management cluster"
+    );
+  });
+
+  test("have no unresolved placeholders in any layout", () => {
+    for (const input of layouts)
+      for (const list of [0, 1, 2]) {
+        const texts = listSteps(input, list).map(({id, text}) => `${id}: ${text}`);
+        expect(texts.filter((text) => /[{}[\]]|NaN|undefined/.test(text))).toEqual([]);
+      }
+  });
+
+  test("attach the matching PromQL query to a check", () => {
+    const [check] = listSteps({clusters: 60}, 1).filter(({id}) => id === "capi/oom");
+    expect(check?.command).toBe(operations.queries.find(({id}) => id === "oom-kills")?.expr);
+  });
+
+  test("use every defined placeholder value", () => {
+    const texts = operations.steps.map(({text}) => text).join("\n");
+    expect(operations.stepValues.filter(({id}) => !new RegExp(`\\{${id}[ }]`).test(texts))).toEqual([]);
+  });
+
+  test("show numbers that match their explanations", () => {
+    for (const input of [{clusters: 20}, {clusters: 300}, layouts[5] ?? {}, {clusters: 3_000, machines: 60_000}]) {
+      const planned = plan(input, catalog);
+      const valueFor = planValues(planned, operations, catalog);
+      for (const {id} of operations.stepValues) {
+        const {filling, path} = valueFor(id);
+        if (!path) continue;
+        const explained = explain(planned, catalog, path).value;
+        const shown = typeof filling === "number" ? filling : Number.parseFloat(String(filling)) / 100;
+        expect(Math.abs(shown - explained), `${id} at ${path}`).toBeLessThanOrEqual(Math.max(0.5, 0.01 * explained));
+      }
+    }
+  });
+
+  test("omit control plane and etcd steps when the cloud manages the control plane", () => {
+    const cloud = {provider: "aws", priceBook: "aws", managedControlPlane: true, platform: "cluster-api"} as const;
+    const fleet: ScenarioInput = {clusters: 250, machines: 5_000, ...cloud};
+    // The plan has two workers of the smallest size, with 4 vCPU and 16 GiB each.
+    expect(stepText(fleet, "large-2/nodes")).toBe(
+      "2 workers. Total: 2 nodes, 8 vCPU and 32 GiB RAM. The cloud provider runs the control plane."
+    );
+    for (const clusters of [20, 60, 250, 1_000, 5_000]) {
+      const steps = [0, 2].flatMap((list) =>
+        listSteps({clusters, ...cloud}, list).map(({title, text}) => `${title}: ${text}`)
+      );
+      expect(steps.filter((text) => /control plane nodes|API servers|\betcd (size|members|below)/.test(text))).toEqual(
+        []
+      );
+      const checks = listSteps({clusters, ...cloud}, 1);
+      expect(checks.filter(({id}) => id.startsWith("etcd/") || id === "software/quota")).toEqual([]);
+    }
+  });
 });
 
-// Measured with 1,000 clusters and 12,020 machines at rest: 9.4 GB with two versions and 4.4 with one.
-test("a Cluster API that serves one version takes about half of an API server's memory", () => {
-  const memory = (capiVersion: "v1.10" | "v1.14") => {
-    const fleet = {clusters: 1_000, machines: 12_020, layout: "single", provider: "in-memory"} as const;
-    const {demand} = plan({...fleet, platform: "cluster-api", capiVersion}, catalog);
-    return demand.managementClusters[0]?.apiServerMemoryGB.likely ?? 0;
-  };
-  expect(memory("v1.14") / memory("v1.10")).toBeGreaterThan(1.7);
-  expect(memory("v1.14") / memory("v1.10")).toBeLessThan(2.2);
+describe("API server memory", () => {
+  // Measured with 1,000 idle clusters and 12,020 machines: 9.4 GB with two API versions, and 4.4 GB with one.
+  test("is about half as much when Cluster API serves one API version instead of two", () => {
+    const memory = (capiVersion: "v1.10" | "v1.14") => {
+      const fleet = {clusters: 1_000, machines: 12_020, layout: "single", provider: "in-memory"} as const;
+      const {demand} = plan({...fleet, platform: "cluster-api", capiVersion}, catalog);
+      return demand.managementClusters[0]?.apiServerMemoryGB.likely ?? 0;
+    };
+    expect(memory("v1.14") / memory("v1.10")).toBeGreaterThan(1.7);
+    expect(memory("v1.14") / memory("v1.10")).toBeLessThan(2.2);
+  });
 });

@@ -1,15 +1,21 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {ticksKey, ticksOf, ticksText} from "../../../src/lib/operations/checklists/checklists.js";
 
-test("ticksOf(text) reads what ticksText() writes, and nothing else", () => {
-  expect(ticksOf(ticksText(new Set(["b", "a"])))).toEqual(new Set(["a", "b"]));
-  for (const text of [null, "", "{", "null", "3", '{"a":1}']) expect(ticksOf(text)).toEqual(new Set());
-  expect(ticksOf('["a", 3, null]')).toEqual(new Set(["a"]));
-});
+describe("saved checklist progress", () => {
+  test("round-trips the completed step IDs", () => {
+    expect(ticksOf(ticksText(new Set(["b", "a"])))).toEqual(new Set(["a", "b"]));
+  });
 
-test("ticksKey(plan) tells names and tiers apart", () => {
-  const key = (name: string, id: string) => ticksKey({scenario: {name}, tier: {id}} as Parameters<typeof ticksKey>[0]);
-  expect(key("", "large")).toBe("ticks.1.large.");
-  expect(key("a b", "large")).toBe("ticks.1.large.a%20b");
-  expect(new Set([key("a", "large"), key("b", "large"), key("a", "xl")]).size).toBe(3);
+  test("ignores malformed stored data", () => {
+    for (const text of [null, "", "{", "null", "3", '{"a":1}']) expect(ticksOf(text)).toEqual(new Set());
+    expect(ticksOf('["a", 3, null]')).toEqual(new Set(["a"]));
+  });
+
+  test("has a separate storage key for each plan name and scale tier", () => {
+    const key = (name: string, id: string) =>
+      ticksKey({scenario: {name}, tier: {id}} as Parameters<typeof ticksKey>[0]);
+    expect(key("", "large")).toBe("ticks.1.large.");
+    expect(key("a b", "large")).toBe("ticks.1.large.a%20b");
+    expect(new Set([key("a", "large"), key("b", "large"), key("a", "xl")]).size).toBe(3);
+  });
 });

@@ -1,3 +1,5 @@
+// Runs the shared etcd recovery tests against the installed etcd 3.4.
+
 import {recoveryTests} from "../../../etcd-recovery.js";
 
 recoveryTests("v3.4", false, async () => ({

@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import type {Provider} from "../../../../src/lib/catalog/vocabulary.js";
 import {checkText} from "../../../../src/lib/operations/config/check/check.js";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
@@ -14,7 +14,7 @@ const fleets: readonly ScenarioInput[] = [
   {clusters: 15_000, machines: 300_000, syncPeriodMin: 30, prismConcurrency: 40}
 ];
 
-/** A patch names no Deployment: its kustomization does, and here its component as the key above it. */
+/** Adds the component as a top-level key, because a patch relies on its kustomization to name the Deployment. */
 const withName = (path: string, text: string) => {
   const component = /(\w+)-arguments\.yaml$/.exec(path)?.[1];
   return component ? `${component}:\n${text}` : text;
@@ -25,52 +25,54 @@ interface Output {
   readonly versions: ConfigVersions;
 }
 
-/** The files of each fleet at every version of a provider, written once for the tests below. */
-const outputOf = (provider: Provider): Output[] =>
-  allVersions(provider).flatMap((of) =>
+/** Generates the files of each fleet at every version of a provider. */
+const generateOutputs = (provider: Provider): Output[] =>
+  allVersions(provider).flatMap((versions) =>
     fleets.map((fleet) => {
-      const context = contextFor({...fleet, provider}, of);
+      const context = contextFor({...fleet, provider}, versions);
       return {files: flagFiles(context), versions: context.versions};
     })
   );
 
-for (const provider of providers)
-  test(`flagFiles(${provider}) at every version: the catalogue lists each flag, none is deprecated, and the texts hold no other`, () => {
-    const checked = new Set<string>();
-    for (const {files, versions} of outputOf(provider))
-      for (const file of files) {
-        for (const {component, name} of file.values) {
-          const version = componentVersion(component, versions) ?? "";
-          const flag = flagOf(tables, component, name, version);
-          if (!flag || isDeprecated(flag, version)) expect.fail(`${file.path}: ${component} ${version} ${name}`);
+describe("generated flags at every version", () => {
+  for (const provider of providers)
+    test(`are all in the catalog and not deprecated for ${provider}`, () => {
+      const checked = new Set<string>();
+      for (const {files, versions} of generateOutputs(provider))
+        for (const file of files) {
+          for (const {component, name} of file.values) {
+            const version = componentVersion(component, versions) ?? "";
+            const flag = flagOf(tables, component, name, version);
+            if (!flag || isDeprecated(flag, version)) expect.fail(`${file.path}: ${component} ${version} ${name}`);
+          }
+          const id = `${JSON.stringify(versions)} ${file.text}`;
+          if (file.language !== "markdown" && !checked.has(id)) expectValidFlags(file, versions);
+          checked.add(id);
         }
-        const id = `${JSON.stringify(versions)} ${file.text}`;
-        if (file.language !== "markdown" && !checked.has(id)) expectFlagsOf(file, versions);
-        checked.add(id);
-      }
-    expect(checked.size).toBeGreaterThan(100);
+      expect(checked.size).toBeGreaterThan(100);
+    });
+
+  /** Asserts that each flag in the text is one of the file's declared values and passes the flag check. */
+  function expectValidFlags({path, language, text, values}: ConfigFile, versions: ConfigVersions): void {
+    const given = new Set(values.map(({name, value}) => `${name}=${value}`));
+    const tuned = language === "yaml" ? /(--[\w-]+=[^\s"'}]+)/g : /^ {2}(--[\w-]+=[^\s"'\\]+)(?: \\)?$/gm;
+    if (path !== "etcd/start-member.sh")
+      for (const [, flag = ""] of text.matchAll(tuned)) expect(given, `${path} ${flag}`).toContain(flag);
+    else
+      for (const [, name = ""] of text.matchAll(/^ {2}(--[\w-]+)=/gm))
+        expect(isKnown(tables, "etcd", name, versions.etcd), `${path} ${name}`).toBe(true);
+    if (path.endsWith("-arguments.yaml") || path.endsWith("patch-controllers.sh"))
+      expect(checkText(withName(path, text), versions, tables).findings, path).toEqual([]);
+  }
+
+  test("are omitted when they equal the default", () => {
+    for (const versions of allVersions("nutanix"))
+      for (const {language, text, values} of flagFiles(contextFor({clusters: 400, machines: 9_000}, versions)))
+        for (const {name, value, isDefault} of values)
+          if (name.startsWith("--") && language !== "markdown")
+            expect(withoutDefaults(text).includes(`${name}=${value}`) && isDefault).toBe(false);
   });
-
-/** Each flag in the text is a value of the file, and checkText() finds none wrong. */
-function expectFlagsOf({path, language, text, values}: ConfigFile, versions: ConfigVersions): void {
-  const given = new Set(values.map(({name, value}) => `${name}=${value}`));
-  const tuned = language === "yaml" ? /(--[\w-]+=[^\s"'}]+)/g : /^ {2}(--[\w-]+=[^\s"'\\]+)(?: \\)?$/gm;
-  if (path !== "etcd/start-member.sh")
-    for (const [, flag = ""] of text.matchAll(tuned)) expect(given, `${path} ${flag}`).toContain(flag);
-  else
-    for (const [, name = ""] of text.matchAll(/^ {2}(--[\w-]+)=/gm))
-      expect(isKnown(tables, "etcd", name, versions.etcd), `${path} ${name}`).toBe(true);
-  if (path.endsWith("-arguments.yaml") || path.endsWith("patch-controllers.sh"))
-    expect(checkText(withName(path, text), versions, tables).findings, path).toEqual([]);
-}
-
-test("flagFiles(every version) leaves defaults out of the texts of flags", () => {
-  for (const versions of allVersions("nutanix"))
-    for (const {language, text, values} of flagFiles(contextFor({clusters: 400, machines: 9_000}, versions)))
-      for (const {name, value, isDefault} of values)
-        if (name.startsWith("--") && language !== "markdown")
-          expect(withoutDefaults(text).includes(`${name}=${value}`) && isDefault).toBe(false);
 });
 
-/** Behind two dashes patch-controllers.sh names what it only takes back where another plan has set it. */
+/** Removes the flags after `--`, which patch-controllers.sh only resets if an earlier plan changed them. */
 const withoutDefaults = (text: string) => text.replace(/ -- --.*$/gm, "");

@@ -1,4 +1,6 @@
-import {spawnSync} from "node:child_process";
+// Runs the generated setup scripts against fake versions of kubectl, clusterctl, helm and the cloud CLIs.
+
+import {type SpawnSyncReturns, spawnSync} from "node:child_process";
 import {appendFileSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync} from "node:fs";
 import {join, resolve} from "node:path";
 import {filesFor} from "../../../../src/lib/operations/config/files.js";
@@ -6,8 +8,11 @@ import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {writeFiles} from "../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../fleet-context.js";
 
-/** A cluster is a folder with a file for what it has, and its kubeconfig names it. */
-const START = `#!/usr/bin/env bash
+/**
+ * The preamble of every fake program. A cluster is a folder of state files, and a kubeconfig holds the folder's
+ * name.
+ */
+const PREAMBLE = `#!/usr/bin/env bash
 set -euo pipefail
 config=\${KUBECONFIG:-}
 if [[ \${1:-} == --kubeconfig ]]; then config=$2; shift 2; fi
@@ -22,7 +27,7 @@ show() { if [[ -e $state/$1 ]]; then cat "$state/$1"; fi; }
 
 const FINDS_IMAGE = 'grep -qx no-image "$CLOUD" || echo image';
 
-/** Each refuses what it does not know, and what the real one refuses in the state that the cluster is in. */
+/** The fake programs. Each rejects unknown commands, and commands that the real program would reject in that state. */
 const programs = {
   kubectl: `case "$*" in
   *"metadata.name=ipam-controller-manager"*) echo metal3-ipam-system ;;
@@ -104,51 +109,74 @@ esac`,
   envsubst: "cat"
 };
 
-const forms: Readonly<Record<string, string>> = {
+/** Sample values for the variables that require a specific format. */
+const sampleValues: Readonly<Record<string, string>> = {
   AZURE_IMAGE_ID: "/subscriptions/id/images/node",
   IMAGE_URL: "http://images.example.com/node.qcow2",
   SSH_PUBLIC_KEY_FILE: "variables.sh"
 };
 
-/** The files of a fleet in a folder below `parent`, with what variables.sh demands filled in, and programs that stand in. */
-export function fleetFolder(parent: string, input: ScenarioInput, wanted: readonly string[] = []) {
+/** A folder of generated files, with functions that control and inspect the fake cluster and cloud. */
+export interface FleetFolder {
+  readonly folder: string;
+  /** Writes a state file of a fake cluster. */
+  give(stateFile: string, text?: string, cluster?: string): void;
+  /** Returns the state of the fake cloud, one fact per line. */
+  cloud(): string;
+  /** Adds a fact to the state of the fake cloud. */
+  giveCloud(fact: string): void;
+  /** Reads a state file of a fake cluster. */
+  has(stateFile: string, cluster?: string): string;
+  /** Returns the logged calls to fake programs that match the pattern. */
+  calls(pattern?: RegExp): string[];
+  /** Runs a shell command in the folder, with optional extra environment variables. */
+  run(command: string, extraEnv?: Readonly<Record<string, string>>): SpawnSyncReturns<string>;
+}
+
+/** Generates a fleet's files under `parent`, installs the fake programs, and sets the required variables. */
+export function fleetFolder(parent: string, input: ScenarioInput, wanted: readonly string[] = []): FleetFolder {
   const root = mkdtempSync(join(parent, "fleet-"));
-  const [folder, state, bin] = [join(root, "fleet"), join(root, "state"), join(root, "bin")];
+  const folder = join(root, "fleet");
+  const state = join(root, "state");
+  const bin = join(root, "bin");
   const files = filesFor(fleetContextFor(input), wanted);
   writeFiles(folder, files);
-  for (const one of [state, bin]) mkdirSync(one);
+
+  for (const directory of [state, bin]) mkdirSync(directory);
   for (const [name, text] of Object.entries(programs))
-    writeFileSync(join(bin, name), `${START}${text}\n`, {mode: 0o755});
+    writeFileSync(join(bin, name), `${PREAMBLE}${text}\n`, {mode: 0o755});
   const cloud = join(state, "cloud");
   for (const file of [join(state, "calls"), cloud]) writeFileSync(file, "");
+
   const variables = files.find(({path}) => path === "variables.sh")?.text ?? "";
   const names = /^needed_here=\((.*)\)$/m.exec(variables)?.[1]?.split(" ") ?? [];
-  const filled = Object.fromEntries(
-    names.flatMap((name) => (variables.includes(`{${name}:-}`) ? [[name, forms[name] ?? name.toLowerCase()]] : []))
+  const requiredVariables = Object.fromEntries(
+    names.flatMap((name) =>
+      variables.includes(`{${name}:-}`) ? [[name, sampleValues[name] ?? name.toLowerCase()]] : []
+    )
   );
+
   return {
     folder,
-    /** Gives a cluster what a file of that name stands for. */
-    give(what: string, text = "true", cluster = "first") {
+    give(stateFile: string, text = "true", cluster = "first") {
       mkdirSync(join(state, cluster), {recursive: true});
-      writeFileSync(join(state, cluster, what), `${text}\n`);
+      writeFileSync(join(state, cluster, stateFile), `${text}\n`);
     },
-    /** What the cloud has or lacks, a line for each thing. */
     cloud: () => readFileSync(cloud, "utf8"),
-    giveCloud: (what: string) => appendFileSync(cloud, `${what}\n`),
-    has: (what: string, cluster = "first") => readFileSync(join(state, cluster, what), "utf8"),
+    giveCloud: (fact: string) => appendFileSync(cloud, `${fact}\n`),
+    has: (stateFile: string, cluster = "first") => readFileSync(join(state, cluster, stateFile), "utf8"),
     calls: (pattern = /./) =>
       readFileSync(join(state, "calls"), "utf8")
         .split("\n")
         .filter((call) => pattern.test(call)),
-    run(command: string, more: Readonly<Record<string, string>> = {}) {
+    run(command: string, extraEnv: Readonly<Record<string, string>> = {}) {
       const env = {
         PATH: `${bin}:${process.env.PATH}`,
         STATE: state,
         CLOUD: cloud,
         GCP_SERVICE_ACCOUNT: "capg@example.com",
-        ...filled,
-        ...more
+        ...requiredVariables,
+        ...extraEnv
       };
       return spawnSync("bash", ["--norc", "-c", command], {cwd: folder, env, encoding: "utf8"});
     }

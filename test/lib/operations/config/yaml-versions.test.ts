@@ -22,7 +22,10 @@ function parseDeep(text: string, version: Version): unknown[] {
   return parseAllDocuments(text, {version}).map((document) => document.toJS({reviver: parseEmbedded}));
 }
 
-/** Returns the distinct YAML texts of the files. Every variable gets the value `no`, as clusterctl or envsubst would set it. */
+/**
+ * Returns the distinct YAML texts of the files. Every variable gets the value `no`, as clusterctl or envsubst
+ * would set it.
+ */
 function collectYaml(files: readonly ConfigFile[]): Map<string, string> {
   const yamlFiles = files.filter(({language}) => language === "yaml");
   return new Map(
@@ -36,7 +39,7 @@ function expectSameInBothVersions(files: readonly ConfigFile[]): void {
   for (const [text, path] of texts) expect(parseDeep(text, "1.1"), path).toEqual(parseDeep(text, "1.2"));
 }
 
-describe("toYaml and templateYaml", () => {
+describe("YAML serializers", () => {
   test.each(ambiguous)("keep %s a string in keys and values", (word) => {
     const content = {[word]: word, inline: {[word]: [word]}};
     for (const text of [toYaml(content), templateYaml([content])])

@@ -1,29 +1,44 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {renderObjectTemplate} from "../../../../src/lib/operations/config/yaml.js";
 
-test("filledIn(template) puts values, lists and phrases in their places, and takes out what has none", () => {
-  const template = {
-    replicas: "((count))",
-    args: ["query", "((flags))"],
-    name: "mc-((count))",
-    shards: "((shards))",
-    "((if large))": {tier: "((if small: tiny))((if large: ((count)) nodes))"},
-    "((if small))": {tier: "small"},
-    empty: {}
-  };
-  const places = {count: 2, flags: ["--a", "--b"], shards: undefined, large: true, small: false};
-  expect(renderObjectTemplate(template, places)).toEqual({
-    replicas: 2,
-    args: ["query", "--a", "--b"],
-    name: "mc-2",
-    tier: "2 nodes",
-    empty: {}
+describe("object templates", () => {
+  const parameters = {count: 2, flags: ["--a", "--b"], shards: undefined, large: true, small: false};
+
+  test("substitute values, lists and conditional text, and drop undefined values", () => {
+    const template = {
+      replicas: "((count))",
+      args: ["query", "((flags))"],
+      name: "mc-((count))",
+      shards: "((shards))",
+      "((if large))": {tier: "((if small: tiny))((if large: ((count)) nodes))"},
+      "((if small))": {tier: "small"},
+      empty: {}
+    };
+    expect(renderObjectTemplate(template, parameters)).toEqual({
+      replicas: 2,
+      args: ["query", "--a", "--b"],
+      name: "mc-2",
+      tier: "2 nodes",
+      empty: {}
+    });
   });
-  expect(renderObjectTemplate([{"((if small))": {kind: "Service"}}, "((flags))"], places)).toEqual(["--a", "--b"]);
-  const pods = [{pod: "a"}, {pod: "b"}];
-  expect(renderObjectTemplate([{"((each pods))": {name: "((pod))-((count))"}}], {...places, pods})).toEqual([
-    {name: "a-2"},
-    {name: "b-2"}
-  ]);
-  expect(() => renderObjectTemplate("((other))", places)).toThrow("no value for ((other))");
+
+  test("drop a list item whose condition is false", () => {
+    expect(renderObjectTemplate([{"((if small))": {kind: "Service"}}, "((flags))"], parameters)).toEqual([
+      "--a",
+      "--b"
+    ]);
+  });
+
+  test("repeat an each block for every item", () => {
+    const pods = [{pod: "a"}, {pod: "b"}];
+    expect(renderObjectTemplate([{"((each pods))": {name: "((pod))-((count))"}}], {...parameters, pods})).toEqual([
+      {name: "a-2"},
+      {name: "b-2"}
+    ]);
+  });
+
+  test("reject an unknown placeholder", () => {
+    expect(() => renderObjectTemplate("((other))", parameters)).toThrow("no value for ((other))");
+  });
 });

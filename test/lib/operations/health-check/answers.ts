@@ -1,10 +1,19 @@
-/** An answer of the HTTP API with a vector: values with their labels. */
-export function vector(...values: readonly (readonly [value: string, labels?: Record<string, string>])[]) {
+// Provides sample responses of the Prometheus HTTP API for the health check tests.
+
+interface VectorResponse {
+  status: string;
+  data: {resultType: string; result: {metric: Record<string, string>; value: (number | string)[]}[]};
+}
+
+/** Builds an instant vector response from values and their labels. */
+export function vector(
+  ...values: readonly (readonly [value: string, labels?: Record<string, string>])[]
+): VectorResponse {
   const result = values.map(([value, metric = {}]) => ({metric, value: [1_795_351_826.123, value]}));
   return {status: "success", data: {resultType: "vector", result}};
 }
 
-/** A management cluster of 300 clusters and 6,000 machines that does well. */
+/** The responses of a healthy management cluster that was planned for 300 clusters and 6,000 machines. */
 export const healthy = {
   clusters: vector(["310"]),
   machines: vector(["6450"]),

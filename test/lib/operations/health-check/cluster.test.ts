@@ -1,57 +1,59 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {readCluster, scenarioOf} from "../../../../src/lib/operations/health-check/cluster.js";
 import {resultsOf} from "../../../../src/lib/operations/health-check/measurements.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, verify} from "../../../library.js";
 import {lines, written} from "../../../own-cluster.js";
 
-test("readCluster(text) reads the nodes, flags and figures that the script wrote", () => {
-  const own = readCluster(written(lines));
-  expect(own.nodes.map(({nodes, role, vcpu, memoryGiB}) => [nodes, role, vcpu, Math.round(memoryGiB)])).toEqual([
-    [3, "control-plane", 4, 16],
-    [4, "worker", 8, 31]
-  ]);
-  expect(own.managers[0]?.flags.get("--kube-api-qps")).toBe("20");
-  expect(own.unread).toEqual(["resource usage from metrics-server"]);
-  const byQuery = own.answers;
-  expect(byQuery.get("control-plane-machines")).toEqual({samples: [{labels: new Map(), value: 420}]});
-  expect(byQuery.get("api-cpu")).toEqual({samples: [{labels: new Map(), value: 3}]}); // a core of each of three
-});
-
-test("scenarioOf(own, queries, catalog) is the fleet that the cluster has, and what was measured there", () => {
-  const {measured, ownNodes, ...found} = scenarioOf(readCluster(written(lines)), verify().queries, catalog);
-  expect(found).toEqual({
-    clusters: 140,
-    machines: 3_100,
-    controlPlaneMachines: 3,
-    provider: "nutanix",
-    platform: "argo-cd",
-    capiVersion: "v1.12",
-    providerVersion: "v1.8"
+describe("cluster snapshots", () => {
+  test("are parsed into nodes, controller flags and measurements", () => {
+    const snapshot = readCluster(written(lines));
+    expect(snapshot.nodes.map(({nodes, role, vcpu, memoryGiB}) => [nodes, role, vcpu, Math.round(memoryGiB)])).toEqual([
+      [3, "control-plane", 4, 16],
+      [4, "worker", 8, 31]
+    ]);
+    expect(snapshot.managers[0]?.flags.get("--kube-api-qps")).toBe("20");
+    expect(snapshot.unread).toEqual(["resource usage from metrics-server"]);
+    const byQuery = snapshot.answers;
+    expect(byQuery.get("control-plane-machines")).toEqual({samples: [{labels: new Map(), value: 420}]});
+    // Each of the three API servers uses one core.
+    expect(byQuery.get("api-cpu")).toEqual({samples: [{labels: new Map(), value: 3}]});
   });
-  expect(ownNodes).toMatchObject({controlPlanes: 3, controlPlaneVcpu: 4, workers: 4, workerGiB: 32, etcdQuotaGiB: 2});
-  expect(Object.keys(measured ?? {})).toEqual(["etcdDbMB", "apiServerMemoryGB", "apiServerCores"]);
-});
 
-test("readCluster(text) names what is wrong in one line", () => {
-  const other = (from: string, to: string) => written(lines).replace(from, to);
-  const said = [
-    "",
-    "{}",
-    written(lines).slice(0, 400),
-    other("database 1.5e+09\n", ""),
-    other("machines.cluster.x-k8s.io 3100", "machines.cluster.x-k8s.io many"),
-    other("database", "databases"),
-    written(["headroom-cluster 1", "objects pods 12"]),
-    written(["headroom-cluster 1", "unread metrics"])
-  ].map((text) => {
-    try {
-      return readCluster(text);
-    } catch (error) {
-      return String(error);
-    }
+  test("convert to a scenario with the cluster's fleet, nodes and measurements", () => {
+    const {measured, ownNodes, ...found} = scenarioOf(readCluster(written(lines)), verify().queries, catalog);
+    expect(found).toEqual({
+      clusters: 140,
+      machines: 3_100,
+      controlPlaneMachines: 3,
+      provider: "nutanix",
+      platform: "argo-cd",
+      capiVersion: "v1.12",
+      providerVersion: "v1.8"
+    });
+    expect(ownNodes).toMatchObject({controlPlanes: 3, controlPlaneVcpu: 4, workers: 4, workerGiB: 32, etcdQuotaGiB: 2});
+    expect(Object.keys(measured ?? {})).toEqual(["etcdDbMB", "apiServerMemoryGB", "apiServerCores"]);
   });
-  expect(said).toMatchInlineSnapshot(`
+
+  test("are rejected with a one-line error if malformed or incomplete", () => {
+    const replaceInSnapshot = (from: string, to: string) => written(lines).replace(from, to);
+    const errors = [
+      "",
+      "{}",
+      written(lines).slice(0, 400),
+      replaceInSnapshot("database 1.5e+09\n", ""),
+      replaceInSnapshot("machines.cluster.x-k8s.io 3100", "machines.cluster.x-k8s.io many"),
+      replaceInSnapshot("database", "databases"),
+      written(["headroom-cluster 1", "objects pods 12"]),
+      written(["headroom-cluster 1", "unread metrics"])
+    ].map((text) => {
+      try {
+        return readCluster(text);
+      } catch (error) {
+        return String(error);
+      }
+    });
+    expect(errors).toMatchInlineSnapshot(`
     [
       "Error: not a snapshot from headroom-cluster.sh: expected "headroom-cluster 1" on line 1, got """,
       "Error: not a snapshot from headroom-cluster.sh: expected "headroom-cluster 1" on line 1, got "{}"",
@@ -63,13 +65,18 @@ test("readCluster(text) names what is wrong in one line", () => {
       "Error: the snapshot has no object counts. Run headroom-cluster.sh as a user who can read API server metrics or Cluster API objects",
     ]
   `);
-});
+  });
 
-test("resultsOf(found, plan) holds what was measured against the nodes that the cluster has", () => {
-  const own = readCluster(written(lines));
-  const {queries, sentences} = verify();
-  const {measured} = resultsOf({own}, plan(scenarioOf(own, queries, catalog), catalog), {queries, sentences, catalog});
-  const memory = measured?.limits.find(({id}) => id === "api-memory");
-  expect(memory?.label).toBe("Control plane memory on your nodes");
-  expect(memory?.capacity).toBeCloseTo(0.6 * 16); // data/limits.csv allows 60 % of it
+  test("set the memory limit from the cluster's actual node size", () => {
+    const snapshot = readCluster(written(lines));
+    const {queries, sentences} = verify();
+    const {measured} = resultsOf({own: snapshot}, plan(scenarioOf(snapshot, queries, catalog), catalog), {
+      queries,
+      sentences,
+      catalog
+    });
+    const memory = measured?.limits.find(({id}) => id === "api-memory");
+    expect(memory?.label).toBe("Control plane memory on your nodes");
+    expect(memory?.capacity).toBeCloseTo(0.6 * 16); // data/limits.csv allows 60% of the node's memory.
+  });
 });

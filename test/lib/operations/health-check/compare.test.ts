@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {measuredAgainst} from "../../../../src/lib/operations/health-check/compare.js";
 import {readPrometheus} from "../../../../src/lib/operations/health-check/prometheus.js";
 import {asInputs, failures, verdict} from "../../../../src/lib/operations/health-check/verdict.js";
@@ -9,17 +9,18 @@ import {healthy, vector} from "./answers.js";
 
 const {queries} = verify();
 const fleet = plan({clusters: 300, basis: "guide"}, catalog);
-const against = (answers: object, planned = fleet, managementCluster?: string) =>
+const compareWithPlan = (answers: object, planned = fleet, managementCluster?: string) =>
   measuredAgainst(planned, readPrometheus(JSON.stringify(answers), queries), {...verify(), catalog, managementCluster});
 const inputs = (answers: object, input: ScenarioInput) => {
   const planned = plan(input, catalog);
-  return asInputs(against(answers, planned).values, planned, input);
+  return asInputs(compareWithPlan(answers, planned).values, planned, input);
 };
 
-test("measuredAgainst(plan, answers) says whether a figure lies inside what the model says", () => {
-  const {demand, reconcilers} = against(healthy);
-  const places = demand.filter(({measured}) => measured !== null).map(({id, place}) => `${id} ${place}`);
-  expect(places).toMatchInlineSnapshot(`
+describe("comparison of measurements with the plan", () => {
+  test("classifies each measurement as below, inside or above the modeled range", () => {
+    const {demand, reconcilers} = compareWithPlan(healthy);
+    const positions = demand.filter(({measured}) => measured !== null).map(({id, place}) => `${id} ${place}`);
+    expect(positions).toMatchInlineSnapshot(`
     [
       "clusters above",
       "machines above",
@@ -32,134 +33,140 @@ test("measuredAgainst(plan, answers) says whether a figure lies inside what the 
       "series above",
     ]
   `);
-  expect(demand.find(({id}) => id === "etcd-size")?.modelled).toEqual(fleet.demand.managementClusters[0]?.etcdDbMB);
-  expect(demand.find(({id}) => id === "etcd-memory")).toMatchObject({
-    measured: null,
-    place: null,
-    problem: "not queried"
+    expect(demand.find(({id}) => id === "etcd-size")?.modelled).toEqual(fleet.demand.managementClusters[0]?.etcdDbMB);
+    expect(demand.find(({id}) => id === "etcd-memory")).toMatchObject({
+      measured: null,
+      place: null,
+      problem: "not queried"
+    });
+    expect(reconcilers.map(({label, measured, place}) => [label, measured, place])).toEqual([
+      ["Reconcile rate (cluster)", 0.6, "above"],
+      ["Reconcile rate (topology/cluster)", 0, "below"],
+      ["Reconcile rate (machine)", 11, "above"]
+    ]);
   });
-  expect(reconcilers.map(({label, measured, place}) => [label, measured, place])).toEqual([
-    ["Reconcile rate (cluster)", 0.6, "above"],
-    ["Reconcile rate (topology/cluster)", 0, "below"],
-    ["Reconcile rate (machine)", 11, "above"]
-  ]);
-});
 
-test("measuredAgainst(plan, answers) holds memory and CPU on the nodes that are planned, not on the largest there are", () => {
-  const input: ScenarioInput = {clusters: 900, machines: 14_000, provider: "vsphere", basis: "demand"};
-  const answers = {"api-memory": vector(["40e9"]), "api-cpu": vector(["4"])};
-  const unpriced = plan(input, catalog);
-  const asked = unpriced.bill.find(({id}) => id === "mc1-control-plane");
-  const [memory, cpu] = against(answers, unpriced).limits;
-  expect(memory).toMatchObject({label: "Control plane memory at the planned node size", status: "over"});
-  expect(memory?.capacity).toBeCloseTo(0.6 * (asked?.memoryGiB.plan ?? 0), 9);
-  expect(cpu?.capacity).toBeCloseTo(0.7 * 2 * (asked?.vcpu.plan ?? 0), 9);
-  expect(verdict(unpriced, {measured: against(answers, unpriced)}, verify())).toMatch(
-    /^Failed: .*control plane node .*[\d.]+ GiB.*; the limit is [\d.]+ .*at the planned node size/
-  );
-});
+  test("checks memory and CPU against the planned node size", () => {
+    const input: ScenarioInput = {clusters: 900, machines: 14_000, provider: "vsphere", basis: "demand"};
+    const answers = {"api-memory": vector(["40e9"]), "api-cpu": vector(["4"])};
+    const unpriced = plan(input, catalog);
+    const controlPlane = unpriced.bill.find(({id}) => id === "mc1-control-plane");
+    const [memory, cpu] = compareWithPlan(answers, unpriced).limits;
+    expect(memory).toMatchObject({label: "Control plane memory at the planned node size", status: "over"});
+    expect(memory?.capacity).toBeCloseTo(0.6 * (controlPlane?.memoryGiB.plan ?? 0), 9);
+    expect(cpu?.capacity).toBeCloseTo(0.7 * 2 * (controlPlane?.vcpu.plan ?? 0), 9);
+    expect(verdict(unpriced, {measured: compareWithPlan(answers, unpriced)}, verify())).toMatch(
+      /^Failed: .*control plane node .*[\d.]+ GiB.*; the limit is [\d.]+ .*at the planned node size/
+    );
+  });
 
-test("measuredAgainst(plan, answers) finds no hard limit over where a fleet uses what the plan expects", () => {
-  for (const basis of bases)
-    for (const clusters of [10, 60, 300, 900, 3_000, 9_000]) {
-      const planned = plan({clusters, basis}, catalog);
-      for (const {id, apiServerMemoryGB, apiServerCores, controllerMemoryGiB, controllerCores} of planned.demand
-        .managementClusters) {
-        const answers = {
-          "api-memory": vector([String(apiServerMemoryGB.likely * 1e9)]),
-          "api-cpu": vector([String(apiServerCores.likely)]),
-          "controller-memory": vector([String(controllerMemoryGiB.likely * 2 ** 30)]),
-          "controller-cpu": vector([String(controllerCores.likely)])
-        };
-        const {limits} = against(answers, planned, id);
-        const over = limits.filter(({utilisation}) => utilisation > 1).map((limit) => [limit.id, limit.utilisation]);
-        expect([basis, clusters, id, over]).toEqual([basis, clusters, id, []]);
+  test("exceeds no hard limit when usage matches the plan", () => {
+    for (const basis of bases)
+      for (const clusters of [10, 60, 300, 900, 3_000, 9_000]) {
+        const planned = plan({clusters, basis}, catalog);
+        for (const {id, apiServerMemoryGB, apiServerCores, controllerMemoryGiB, controllerCores} of planned.demand
+          .managementClusters) {
+          const answers = {
+            "api-memory": vector([String(apiServerMemoryGB.likely * 1e9)]),
+            "api-cpu": vector([String(apiServerCores.likely)]),
+            "controller-memory": vector([String(controllerMemoryGiB.likely * 2 ** 30)]),
+            "controller-cpu": vector([String(controllerCores.likely)])
+          };
+          const {limits} = compareWithPlan(answers, planned, id);
+          const over = limits.filter(({utilisation}) => utilisation > 1).map((limit) => [limit.id, limit.utilisation]);
+          expect([basis, clusters, id, over]).toEqual([basis, clusters, id, []]);
+        }
       }
-    }
-});
+  });
 
-test("measuredAgainst(plan, answers) holds targets and bounds, and a missed one or a hard limit over fails", () => {
-  const good = against(healthy);
-  expect(good.targets.filter(({measured}) => measured !== null).map(({id, status}) => `${id} ${status}`)).toEqual([
-    "quota-alarm pass",
-    "fsync-p99 pass",
-    "backend-commit-p99 pass",
-    "api-mutating-p99 pass"
-  ]);
-  expect(good.checks.find(({id}) => id === "queue")).toMatchObject({
-    status: "fail",
-    decides: false,
-    why: "cluster; within the upper threshold of 100"
+  test("passes a healthy cluster despite a failed advisory check", () => {
+    const good = compareWithPlan(healthy);
+    expect(good.targets.filter(({measured}) => measured !== null).map(({id, status}) => `${id} ${status}`)).toEqual([
+      "quota-alarm pass",
+      "fsync-p99 pass",
+      "backend-commit-p99 pass",
+      "api-mutating-p99 pass"
+    ]);
+    expect(good.checks.find(({id}) => id === "queue")).toMatchObject({
+      status: "fail",
+      decides: false,
+      why: "cluster; within the upper threshold of 100"
+    });
+    expect(verdict(fleet, {measured: good}, verify())).toMatchInlineSnapshot(
+      `"No checks failed. The cluster meets 4 measured targets and is within 2 hard limits. Another 4 targets were not measured."`
+    );
   });
-  expect(verdict(fleet, {measured: good}, verify())).toMatchInlineSnapshot(
-    `"No checks failed. The cluster meets 4 measured targets and is within 2 hard limits. Another 4 targets were not measured."`
-  );
-  const bad = against({
-    ...healthy,
-    "fsync-p99": vector(["0.04"]),
-    "etcd-size": vector(["7e9"]),
-    "etcd-writes": vector(["5000"])
-  });
-  expect(failures({measured: bad}, verify())).toMatchInlineSnapshot(`
+
+  test("fails on a missed target or an exceeded hard limit", () => {
+    const bad = compareWithPlan({
+      ...healthy,
+      "fsync-p99": vector(["0.04"]),
+      "etcd-size": vector(["7e9"]),
+      "etcd-writes": vector(["5000"])
+    });
+    expect(failures({measured: bad}, verify())).toMatchInlineSnapshot(`
     [
       "WAL fsync p99 measured 40 ms (target: at most 5 ms)",
       "the etcd database is 7,000 MB; the limit is 6,442 MB (75% of the planned 8 GiB quota; your actual quota is unknown)",
     ]
   `);
-});
+  });
 
-test("verdict(plan, results) never says met where an alert of the plan would fire, and shows a full API server", () => {
-  const sick = {
-    ...healthy,
-    "leader-changes": vector(["40"]),
-    "api-rejected": vector(["55", {priority_level: "workload-low"}], ["0"]),
-    "in-flight": vector(["1010"])
-  };
-  const measured = against(sick);
-  expect(verdict(fleet, {measured}, verify())).toMatch(
-    /^Failed: etcd leader changes .* 40 changes.*; Rejected API requests .*55 calls/
-  );
-  // EtcdFrequentLeaderChanges fires above 3 in ten minutes, APIServerRejectsRequests above none
-  expect(
-    measured.targets.filter(({status}) => status === "fail").map(({id, target, why}) => [id, target, why])
-  ).toEqual([
-    ["leader-changes", 3, "triggers the EtcdFrequentLeaderChanges alert if exceeded"],
-    ["api-rejected", 0, "workload-low; triggers the APIServerRejectsRequests alert if exceeded"]
-  ]);
-  // an API server has 400 + 200 seats unless told otherwise
-  expect(measured.checks.find(({id}) => id === "in-flight")).toMatchObject({target: 600, status: "fail"});
-  const well = {
-    ...healthy,
-    "leader-changes": vector(["3"]),
-    "api-rejected": vector(["0"]),
-    "in-flight": vector(["600"])
-  };
-  expect(verdict(fleet, {measured: against(well)}, verify())).toMatch(
-    /^No checks failed\. The cluster meets 6 measured targets/
-  );
-});
+  test("fails on measurements that would trigger an alert or saturate the API server", () => {
+    const unhealthy = {
+      ...healthy,
+      "leader-changes": vector(["40"]),
+      "api-rejected": vector(["55", {priority_level: "workload-low"}], ["0"]),
+      "in-flight": vector(["1010"])
+    };
+    const measured = compareWithPlan(unhealthy);
+    expect(verdict(fleet, {measured}, verify())).toMatch(
+      /^Failed: etcd leader changes .* 40 changes.*; Rejected API requests .*55 calls/
+    );
+    // EtcdFrequentLeaderChanges fires above 3 changes in ten minutes. APIServerRejectsRequests fires on any rejection.
+    expect(
+      measured.targets.filter(({status}) => status === "fail").map(({id, target, why}) => [id, target, why])
+    ).toEqual([
+      ["leader-changes", 3, "triggers the EtcdFrequentLeaderChanges alert if exceeded"],
+      ["api-rejected", 0, "workload-low; triggers the APIServerRejectsRequests alert if exceeded"]
+    ]);
+    // By default, an API server has 400 + 200 seats.
+    expect(measured.checks.find(({id}) => id === "in-flight")).toMatchObject({target: 600, status: "fail"});
+  });
 
-test("measuredAgainst(plan, answers) takes the management cluster that is named, and the largest otherwise", () => {
-  const regional = plan(
-    {
-      clusters: 800,
-      regions: [
-        {name: "us", share: 0.7},
-        {name: "eu", share: 0.3}
-      ]
-    },
-    catalog
-  );
-  expect(against(healthy, regional).managementCluster).toBe(regional.ladder.largestManagementCluster);
-  expect(against(healthy, regional, "mc2").managementCluster).toBe("mc2");
-  expect(() => against(healthy, regional, "mc9")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: management cluster "mc9" is not in the plan. The plan has mc1, mc2, mc3]`
-  );
-});
+  test("passes measurements that are exactly at the alert thresholds", () => {
+    const atThresholds = {
+      ...healthy,
+      "leader-changes": vector(["3"]),
+      "api-rejected": vector(["0"]),
+      "in-flight": vector(["600"])
+    };
+    expect(verdict(fleet, {measured: compareWithPlan(atThresholds)}, verify())).toMatch(
+      /^No checks failed\. The cluster meets 6 measured targets/
+    );
+  });
 
-test("asInputs(values, plan, input) gives the scenario that was measured", () => {
-  const input = inputs(healthy, {clusters: 300, name: "east", provider: "aws"});
-  expect(input).toMatchInlineSnapshot(`
+  test("uses the named management cluster, or the largest by default", () => {
+    const regional = plan(
+      {
+        clusters: 800,
+        regions: [
+          {name: "us", share: 0.7},
+          {name: "eu", share: 0.3}
+        ]
+      },
+      catalog
+    );
+    expect(compareWithPlan(healthy, regional).managementCluster).toBe(regional.ladder.largestManagementCluster);
+    expect(compareWithPlan(healthy, regional, "mc2").managementCluster).toBe("mc2");
+    expect(() => compareWithPlan(healthy, regional, "mc9")).toThrowErrorMatchingInlineSnapshot(
+      `[Error: management cluster "mc9" is not in the plan. The plan has mc1, mc2, mc3]`
+    );
+  });
+
+  test("converts the measurements to scenario inputs", () => {
+    const input = inputs(healthy, {clusters: 300, name: "east", provider: "aws"});
+    expect(input).toMatchInlineSnapshot(`
     {
       "clusters": 310,
       "controlPlaneMachines": 3,
@@ -171,5 +178,6 @@ test("asInputs(values, plan, input) gives the scenario that was measured", () =>
       "scrapeSeconds": 29.97,
     }
   `);
-  expect(plan(input, catalog).scenario).toMatchObject({clusters: 310, machines: 6_450, machineDeployments: 2});
+    expect(plan(input, catalog).scenario).toMatchObject({clusters: 310, machines: 6_450, machineDeployments: 2});
+  });
 });

@@ -1,4 +1,17 @@
-/** A job of fio's JSON; latencies of flushes by percentile, in ms. */
+// Builds sample fio JSON output for the disk benchmark tests.
+
+/** One job in fio's JSON output. Some fields are `unknown` so that tests can supply invalid values. */
+export interface FioJobJson {
+  jobname: string;
+  error: number;
+  "job options": Record<string, string>;
+  read: {total_ios: number};
+  write: {total_ios: unknown; iops: unknown; bw_bytes: number};
+  trim: {total_ios: number};
+  sync: {total_ios: number; lat_ns: {N: unknown; percentile: Record<string, number | string>}};
+}
+
+/** Builds a fio job. `sync` gives the flush latency in milliseconds for each percentile. */
 export function fioJob({
   name = "etcd-wal",
   writes = 10_000,
@@ -15,7 +28,7 @@ export function fioJob({
   sync?: Record<number, number | string>;
   options?: Record<string, string>;
   [key: string]: unknown;
-} = {}) {
+} = {}): FioJobJson {
   const percentile = Object.fromEntries(
     Object.entries(sync).map(([percent, ms]) => [Number(percent).toFixed(6), typeof ms === "number" ? ms * 1e6 : ms])
   );
@@ -31,7 +44,7 @@ export function fioJob({
   };
 }
 
-/** The second job of the command: side by side, without flushes. */
+/** The fio command's second job, which writes concurrently and never flushes. */
 export const concurrentJob = fioJob({
   name: "concurrent",
   writes: 200_000,
@@ -40,6 +53,7 @@ export const concurrentJob = fioJob({
   options: {rw: "randwrite", direct: "1", iodepth: "32"}
 });
 
+/** Returns the text of a fio result file that contains the jobs. */
 export function fioFile(...jobs: unknown[]): string {
   return JSON.stringify({"fio version": "fio-3.33", "global options": {unlink: "1"}, jobs});
 }

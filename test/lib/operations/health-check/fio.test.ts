@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {checkFio, p99Of, readFio} from "../../../../src/lib/operations/health-check/fio.js";
 import {verdict} from "../../../../src/lib/operations/health-check/verdict.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
@@ -6,7 +6,7 @@ import {catalog, verify} from "../../../library.js";
 import {concurrentJob, fioFile, fioJob} from "./fio-results.js";
 
 const large = plan({clusters: 300, basis: "guide"}, catalog);
-/** The only result of a file, and its first job that writes as etcd does. */
+/** Parses a file with exactly one result, and returns that result with its first etcd-style (WAL) job. */
 const readOne = (text: string) => {
   const [result, ...others] = readFio(text);
   const [wal] = result?.wal ?? [];
@@ -15,42 +15,43 @@ const readOne = (text: string) => {
 };
 const check = (planned: typeof large, ...jobs: unknown[]) => checkFio(readFio(fioFile(...jobs)), planned, verify());
 
-test("checkFio(result, plan) holds p99, sequential and concurrent IOPS against the tier, with margins", () => {
-  const {rows, notes} = check(large, fioJob(), concurrentJob);
-  const [p99, ...others] = rows;
-  expect(p99).toMatchObject({id: "fsync-p99", measured: 4, target: 5, margin: 0.2, status: "pass", decides: true});
-  expect(others.map(({id, status, decides}) => `${id} ${status}${decides ? "" : ", shown"}`)).toEqual([
-    "fsync-p50 pass, shown",
-    "fsync-p90 pass, shown",
-    "fsync-p95 pass, shown",
-    "fsync-p99.9 fail, shown",
-    "fsync-p99.99 fail, shown",
-    "sequential-iops pass",
-    "iops pass"
-  ]);
-  expect(rows.find(({id}) => id === "sequential-iops")).toMatchObject({measured: 800, target: 500, margin: 0.6});
-  expect(notes).toEqual(["Job etcd-wal flushed 9,999 times"]);
-  expect(verdict(large, {fio: {rows, notes}}, verify())).toBe(
-    "No checks failed. The cluster meets 3 measured targets."
-  );
-});
+describe("fio target checks", () => {
+  test("compare p99 latency and IOPS with the scale tier's targets", () => {
+    const {rows, notes} = check(large, fioJob(), concurrentJob);
+    const [p99, ...others] = rows;
+    expect(p99).toMatchObject({id: "fsync-p99", measured: 4, target: 5, margin: 0.2, status: "pass", decides: true});
+    expect(others.map(({id, status, decides}) => `${id} ${status}${decides ? "" : ", shown"}`)).toEqual([
+      "fsync-p50 pass, shown",
+      "fsync-p90 pass, shown",
+      "fsync-p95 pass, shown",
+      "fsync-p99.9 fail, shown",
+      "fsync-p99.99 fail, shown",
+      "sequential-iops pass",
+      "iops pass"
+    ]);
+    expect(rows.find(({id}) => id === "sequential-iops")).toMatchObject({measured: 800, target: 500, margin: 0.6});
+    expect(notes).toEqual(["Job etcd-wal flushed 9,999 times"]);
+    expect(verdict(large, {fio: {rows, notes}}, verify())).toBe(
+      "No checks failed. The cluster meets 3 measured targets."
+    );
+  });
 
-test("checkFio(result, plan) keeps a target that is met to the digit, and misses it a digit beyond", () => {
-  const status = (ms: number) => check(large, fioJob({sync: {50: 1, 99: ms}})).rows[0]?.status;
-  expect([status(5), status(5.000001), status(0)]).toEqual(["pass", "fail", "pass"]);
-});
+  test("pass exactly at the target and fail just above it", () => {
+    const status = (ms: number) => check(large, fioJob({sync: {50: 1, 99: ms}})).rows[0]?.status;
+    expect([status(5), status(5.000001), status(0)]).toEqual(["pass", "fail", "pass"]);
+  });
 
-test("checkFio(result, plan) says what was not measured, and what makes a result doubtful", () => {
-  const {rows, notes} = check(
-    large,
-    fioJob({writes: 420, flushes: 419, sync: {50: 0.001, 99: 0.002}}),
-    fioJob({name: "r", read: {total_ios: 1}})
-  );
-  expect(rows.find(({id}) => id === "iops")).toMatchObject({measured: null, margin: null, status: "not measured"});
-  expect(verdict(large, {fio: {rows, notes}}, verify())).toBe(
-    "No checks failed. The cluster meets 2 measured targets. Another 1 target was not measured."
-  );
-  expect(notes).toMatchInlineSnapshot(`
+  test("report unmeasured targets and signs of an unreliable run", () => {
+    const {rows, notes} = check(
+      large,
+      fioJob({writes: 420, flushes: 419, sync: {50: 0.001, 99: 0.002}}),
+      fioJob({name: "r", read: {total_ios: 1}})
+    );
+    expect(rows.find(({id}) => id === "iops")).toMatchObject({measured: null, margin: null, status: "not measured"});
+    expect(verdict(large, {fio: {rows, notes}}, verify())).toBe(
+      "No checks failed. The cluster meets 2 measured targets. Another 1 target was not measured."
+    );
+    expect(notes).toMatchInlineSnapshot(`
     [
       "Job etcd-wal flushed 419 times",
       "The sample is small: with 420 writes, p99 is based on only the slowest 5",
@@ -58,145 +59,160 @@ test("checkFio(result, plan) says what was not measured, and what makes a result
       "Ignored: job r includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1",
     ]
   `);
+  });
 });
 
-test("readFio(text) gives the percentiles of fdatasync in ms, IOPS and bandwidth", () => {
-  const {version, wal, concurrent, leftOut} = readOne(fioFile(fioJob(), concurrentJob));
-  expect([version, wal.name, wal.iops, wal.writes, wal.megabytesPerSecond]).toEqual([
-    "fio-3.33",
-    "etcd-wal",
-    800,
-    10_000,
-    1.84
-  ]);
-  expect(wal.percentiles[0]).toEqual({percent: 50, ms: 1});
-  expect(p99Of(wal)).toBe(4);
-  expect(concurrent?.iops).toBe(9_000);
-  expect(leftOut).toEqual([]);
-});
+describe("fio job parsing", () => {
+  test("returns fdatasync percentiles in milliseconds, IOPS and bandwidth", () => {
+    const {version, wal, concurrent, leftOut} = readOne(fioFile(fioJob(), concurrentJob));
+    expect([version, wal.name, wal.iops, wal.writes, wal.megabytesPerSecond]).toEqual([
+      "fio-3.33",
+      "etcd-wal",
+      800,
+      10_000,
+      1.84
+    ]);
+    expect(wal.percentiles[0]).toEqual({percent: 50, ms: 1});
+    expect(p99Of(wal)).toBe(4);
+    expect(concurrent?.iops).toBe(9_000);
+    expect(leftOut).toEqual([]);
+  });
 
-test("readFio(text) takes every job that writes as etcd does, and says which others it left out", () => {
-  const second = fioJob({name: "second", sync: {50: 2, 99: 30}});
-  const reader = fioJob({name: "reader", read: {total_ios: 7}});
-  const buffered = fioJob({name: "buffered", flushes: 0, options: {rw: "write"}});
-  const {jobs, concurrent, leftOut} = readOne(fioFile(fioJob(), second, reader, buffered));
-  expect([jobs.map(({name}) => name), concurrent]).toEqual([["etcd-wal", "second"], undefined]);
-  expect(leftOut).toEqual([
-    "job reader includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1",
-    "job buffered writes to the page cache and never flushes. Add --fdatasync=1"
-  ]);
+  test("keeps every etcd-style write job and explains why it ignores the others", () => {
+    const second = fioJob({name: "second", sync: {50: 2, 99: 30}});
+    const reader = fioJob({name: "reader", read: {total_ios: 7}});
+    const buffered = fioJob({name: "buffered", flushes: 0, options: {rw: "write"}});
+    const {jobs, concurrent, leftOut} = readOne(fioFile(fioJob(), second, reader, buffered));
+    expect([jobs.map(({name}) => name), concurrent]).toEqual([["etcd-wal", "second"], undefined]);
+    expect(leftOut).toEqual([
+      "job reader includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1",
+      "job buffered writes to the page cache and never flushes. Add --fdatasync=1"
+    ]);
+  });
 });
 
 const nodes = [45, 3, 2].map((p99, index) => fioJob({iops: [900, 300, 900][index], sync: {50: 1, 99: p99}}));
 
-test("checkFio(results of three nodes) holds each target against the worst, whatever their order", () => {
-  const rows = (jobs: typeof nodes) =>
-    checkFio(readFio(jobs.map((job) => fioFile(job, concurrentJob)).join("\n")), large, verify()).rows;
-  const decided = (jobs: typeof nodes) =>
-    rows(jobs).flatMap(({id, measured, why, decides}) => (decides ? [[id, measured, why]] : []));
-  expect(decided(nodes)).toEqual([
-    ["fsync-p99", 45, "Worst of 3: result 1"],
-    ["sequential-iops", 300, "Worst of 3: result 2"],
-    ["iops", 9_000, "Worst of 3: result 1"]
-  ]);
-  expect(decided(nodes.toReversed()).map(([, measured]) => measured)).toEqual([45, 300, 9_000]);
-  expect(rows(nodes).filter(({status, decides}) => decides && status === "fail")).toHaveLength(2);
-});
-
-test("checkFio(several jobs of one node) holds each target against the worst job", () => {
-  const jobs = nodes.map((job, index) => ({...job, jobname: `wal-${index}`}));
-  const [p99] = check(large, ...jobs).rows;
-  expect([p99?.measured, p99?.why]).toEqual([45, "Worst of 3: job wal-0"]);
-});
-
-test("checkFio(results, some without the second job) can miss its target but not keep it", () => {
-  const iops = (...files: string[]) =>
-    checkFio(readFio(files.join("\n")), large, verify()).rows.find(({id}) => id === "iops");
-  const slow = fioJob({name: "concurrent", flushes: 0, iops: 10, options: {rw: "randwrite", direct: "1"}});
-  expect(iops(fioFile(fioJob(), concurrentJob), fioFile(fioJob()))).toMatchObject({
-    status: "not measured",
-    why: "1 result has no concurrent write job. Run the fio command with both jobs"
+describe("fio target checks with multiple results", () => {
+  test("use the worst node for each target, regardless of order", () => {
+    const rows = (jobs: typeof nodes) =>
+      checkFio(readFio(jobs.map((job) => fioFile(job, concurrentJob)).join("\n")), large, verify()).rows;
+    const decisiveRows = (jobs: typeof nodes) =>
+      rows(jobs).flatMap(({id, measured, why, decides}) => (decides ? [[id, measured, why]] : []));
+    expect(decisiveRows(nodes)).toEqual([
+      ["fsync-p99", 45, "Worst of 3: result 1"],
+      ["sequential-iops", 300, "Worst of 3: result 2"],
+      ["iops", 9_000, "Worst of 3: result 1"]
+    ]);
+    expect(decisiveRows(nodes.toReversed()).map(([, measured]) => measured)).toEqual([45, 300, 9_000]);
+    expect(rows(nodes).filter(({status, decides}) => decides && status === "fail")).toHaveLength(2);
   });
-  expect(iops(fioFile(fioJob(), slow), fioFile(fioJob()))).toMatchObject({status: "fail", measured: 10});
+
+  test("use the worst job of a single node", () => {
+    const jobs = nodes.map((job, index) => ({...job, jobname: `wal-${index}`}));
+    const [p99] = check(large, ...jobs).rows;
+    expect([p99?.measured, p99?.why]).toEqual([45, "Worst of 3: job wal-0"]);
+  });
+
+  test("can fail but not pass the IOPS target if a node lacks the concurrent job", () => {
+    const iops = (...files: string[]) =>
+      checkFio(readFio(files.join("\n")), large, verify()).rows.find(({id}) => id === "iops");
+    const slow = fioJob({name: "concurrent", flushes: 0, iops: 10, options: {rw: "randwrite", direct: "1"}});
+    expect(iops(fioFile(fioJob(), concurrentJob), fioFile(fioJob()))).toMatchObject({
+      status: "not measured",
+      why: "1 result has no concurrent write job. Run the fio command with both jobs"
+    });
+    expect(iops(fioFile(fioJob(), slow), fioFile(fioJob()))).toMatchObject({status: "fail", measured: 10});
+  });
 });
 
-test("readFio(fio --client) has a result for each host, without their sum", () => {
-  const of = (hostname: string, job: object) => ({...job, hostname, port: 8765});
-  const stats = [of("etcd-1", fioJob()), of("etcd-1", concurrentJob), of("etcd-2", fioJob({sync: {50: 1, 99: 9}}))];
-  const sum = of("etcd-2", {jobname: "All clients", error: 0, write: {total_ios: 5}});
-  const results = readFio(JSON.stringify({"fio version": "fio-3.33", client_stats: [...stats, sum]}));
-  expect(results.map(({name, wal, concurrent}) => [name, wal.length, concurrent?.iops])).toEqual([
-    ["etcd-1", 1, 9_000],
-    ["etcd-2", 1, undefined]
-  ]);
-});
+describe("fio output parsing", () => {
+  test("returns one result per host from fio --client and ignores the total", () => {
+    const withHost = (hostname: string, job: object) => ({...job, hostname, port: 8765});
+    const stats = [
+      withHost("etcd-1", fioJob()),
+      withHost("etcd-1", concurrentJob),
+      withHost("etcd-2", fioJob({sync: {50: 1, 99: 9}}))
+    ];
+    const sum = withHost("etcd-2", {jobname: "All clients", error: 0, write: {total_ios: 5}});
+    const results = readFio(JSON.stringify({"fio version": "fio-3.33", client_stats: [...stats, sum]}));
+    expect(results.map(({name, wal, concurrent}) => [name, wal.length, concurrent?.iops])).toEqual([
+      ["etcd-1", 1, 9_000],
+      ["etcd-2", 1, undefined]
+    ]);
+  });
 
-// Reports of fio 3.33 with --status-interval=1: writes and their time in ms.
-test("readFio(a run that reports as it goes) takes the last report, and tells it from another node", () => {
+  // The samples are from fio 3.33 with --status-interval=1. Each has a write count and a runtime in milliseconds.
+  const read = (reports: string[]) => readFio(reports.join("\n")).map(({wal}) => wal.map(p99Of));
   const report = ([writes, runtime]: readonly number[], p99: number) => {
     const job = fioJob({writes, sync: {50: 1, 99: p99}});
     return fioFile({...job, write: {...job.write, runtime}});
   };
-  const steps = [
-    [182, 872],
-    [360, 1_872],
-    [574, 2_872],
-    [773, 4_006]
-  ];
-  const read = (reports: string[]) => readFio(reports.join("\n")).map(({wal}) => wal.map(p99Of));
-  expect(read(steps.map((step, index) => report(step, 9 - index)))).toEqual([[6]]);
-  // the same command on two nodes: as many writes in another time, or as much time for another number
-  const nodes = [
-    [10_029, 60_764],
-    [10_029, 71_300],
-    [9_000, 71_301]
-  ];
-  expect(read(nodes.map((node, index) => report(node, index + 1)))).toEqual([[1], [2], [3]]);
-});
 
-test("readFio(several results, one of them broken) refuses the file and says which", () => {
-  const reads = fioFile(fioJob({read: {total_ios: 5}}));
-  expect(() => readFio(`${fioFile(fioJob())}\n${reads}`)).toThrowError("result 2: job etcd-wal includes reads");
-  expect(() => readFio(`${fioFile(fioJob())}\n${fioFile(fioJob()).slice(0, 300)}`)).toThrowError(
-    "result 2 of 2: invalid JSON: the file appears to be truncated"
-  );
-});
+  test("uses only the last interim report of a run", () => {
+    const steps = [
+      [182, 872],
+      [360, 1_872],
+      [574, 2_872],
+      [773, 4_006]
+    ];
+    expect(read(steps.map((step, index) => report(step, 9 - index)))).toEqual([[6]]);
+  });
 
-test("readFio(text) finds the JSON in reports and logs, and between that of others", () => {
-  const json = JSON.stringify(JSON.parse(fioFile(fioJob())), null, 2);
-  const others = '{"level": "info", "msg": "starting"}\n[1] 4711\n[2026-12-17 15:00:00] etcd is down';
-  const logged = json.replace(/^/gm, "2026-12-17T15:00:00.123456789Z stdout F ");
-  const texts = [
-    `etcd-wal: (g=0): rw=write\n${json}\n\netcd-wal: err= 0\n  write: IOPS=800`,
-    `${others}\n${json}`,
-    logged
-  ];
-  for (const text of texts) expect(readOne(text.replaceAll("\n", "\r\n")).wal.iops).toBe(800);
-});
+  test("does not mistake results from different nodes for interim reports", () => {
+    // The same command on two nodes gives equal writes in different times, or different writes in about equal times.
+    const nodes = [
+      [10_029, 60_764],
+      [10_029, 71_300],
+      [9_000, 71_301]
+    ];
+    expect(read(nodes.map((node, index) => report(node, index + 1)))).toEqual([[1], [2], [3]]);
+  });
 
-test("readFio(text of older versions) reads latencies without counts, and bandwidth in KiB", () => {
-  const {sync, write, ...job} = fioJob();
-  const lat_ns = {...sync.lat_ns, N: undefined, min: 1, max: 9};
-  const old = {...job, write: {...write, bw_bytes: undefined, bw: 1_000}, sync: {lat_ns}};
-  const {wal} = readOne(fioFile(old).replace("fio-3.33", "fio-3.4"));
-  expect([p99Of(wal), wal.megabytesPerSecond]).toEqual([4, 1.024]);
-  expect(wal.evidence).toEqual({});
-  const idle = {...old, sync: {lat_ns: {...lat_ns, max: 0}}};
-  expect(() => readFio(fioFile(idle))).toThrowError("never flushes");
-  expect(() => readFio(fioFile({...old, sync: undefined}))).toThrowError(
-    "job etcd-wal has no flush latencies. Use fio 3.4 or later"
-  );
-  expect(() => readFio(fioFile(fioJob()).replace("fio-3.33", "fio-2.16"))).toThrowError(
-    "fio-2.16 is not supported. Use fio-3.1 or later"
-  );
-});
+  test("rejects a file with one invalid result and identifies that result", () => {
+    const reads = fioFile(fioJob({read: {total_ios: 5}}));
+    expect(() => readFio(`${fioFile(fioJob())}\n${reads}`)).toThrowError("result 2: job etcd-wal includes reads");
+    expect(() => readFio(`${fioFile(fioJob())}\n${fioFile(fioJob()).slice(0, 300)}`)).toThrowError(
+      "result 2 of 2: invalid JSON: the file appears to be truncated"
+    );
+  });
 
-test("readFio(percentile_list=99) needs no more than the percentile that the target is for", () => {
-  expect(p99Of(readOne(fioFile(fioJob({sync: {99: 45}}))).wal)).toBe(45);
-});
+  test("extracts the JSON from surrounding reports and log lines", () => {
+    const json = JSON.stringify(JSON.parse(fioFile(fioJob())), null, 2);
+    const others = '{"level": "info", "msg": "starting"}\n[1] 4711\n[2026-12-17 15:00:00] etcd is down';
+    const logged = json.replace(/^/gm, "2026-12-17T15:00:00.123456789Z stdout F ");
+    const texts = [
+      `etcd-wal: (g=0): rw=write\n${json}\n\netcd-wal: err= 0\n  write: IOPS=800`,
+      `${others}\n${json}`,
+      logged
+    ];
+    for (const text of texts) expect(readOne(text.replaceAll("\n", "\r\n")).wal.iops).toBe(800);
+  });
 
-test("readFio(--sync=dsync) takes the times of writes, each of which waits for the disk", () => {
-  const {sync, write, ...job} = fioJob({options: {rw: "write", sync: "dsync"}});
-  const {wal} = readOne(fioFile({...job, write: {...write, clat_ns: sync.lat_ns}, sync: {lat_ns: {N: 0}}}));
-  expect([p99Of(wal), wal.evidence]).toEqual([4, {sync: "dsync"}]);
+  test("supports fio 3.4 output and rejects older output with an upgrade hint", () => {
+    const {sync, write, ...job} = fioJob();
+    const lat_ns = {...sync.lat_ns, N: undefined, min: 1, max: 9};
+    const old = {...job, write: {...write, bw_bytes: undefined, bw: 1_000}, sync: {lat_ns}};
+    const {wal} = readOne(fioFile(old).replace("fio-3.33", "fio-3.4"));
+    expect([p99Of(wal), wal.megabytesPerSecond]).toEqual([4, 1.024]);
+    expect(wal.evidence).toEqual({});
+    const idle = {...old, sync: {lat_ns: {...lat_ns, max: 0}}};
+    expect(() => readFio(fioFile(idle))).toThrowError("never flushes");
+    expect(() => readFio(fioFile({...old, sync: undefined}))).toThrowError(
+      "job etcd-wal has no flush latencies. Use fio 3.4 or later"
+    );
+    expect(() => readFio(fioFile(fioJob()).replace("fio-3.33", "fio-2.16"))).toThrowError(
+      "fio-2.16 is not supported. Use fio-3.1 or later"
+    );
+  });
+
+  test("accepts output that has only the 99th percentile", () => {
+    expect(p99Of(readOne(fioFile(fioJob({sync: {99: 45}}))).wal)).toBe(45);
+  });
+
+  test("uses write latencies as flush latencies for --sync=dsync", () => {
+    const {sync, write, ...job} = fioJob({options: {rw: "write", sync: "dsync"}});
+    const {wal} = readOne(fioFile({...job, write: {...write, clat_ns: sync.lat_ns}, sync: {lat_ns: {N: 0}}}));
+    expect([p99Of(wal), wal.evidence]).toEqual([4, {sync: "dsync"}]);
+  });
 });

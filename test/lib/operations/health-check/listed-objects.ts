@@ -1,25 +1,40 @@
-/** An object as kubectl lists it; what it weighs comes from its managed fields. */
-export function listed(apiVersion: string, kind: string, labels: Record<string, string> = {}, managed = "x") {
+// Builds sample kubectl object lists for the object count tests.
+
+export interface ListedObject {
+  apiVersion: string;
+  kind: string;
+  metadata: {name: string; labels: Record<string, string>; managedFields: string[]};
+}
+
+/** Builds an object as kubectl lists it. `managed` fills its managed fields and so controls its size. */
+export function listed(
+  apiVersion: string,
+  kind: string,
+  labels: Record<string, string> = {},
+  managed = "x"
+): ListedObject {
   return {apiVersion, kind, metadata: {name: kind.toLowerCase(), labels, managedFields: [managed]}};
 }
 
-/** So many of an object, each with a name of its own. */
-const several = (count: number, object: ReturnType<typeof listed>, name = object.metadata.name) =>
+/** Returns `count` copies of an object, each with a unique name. */
+const replicate = (count: number, object: ListedObject, name = object.metadata.name) =>
   Array.from({length: count}, (_, index) => ({
     ...object,
     metadata: {...object.metadata, name: `${name}-${String.fromCharCode(97 + index)}`}
   }));
 
 const controlPlane = {"cluster.x-k8s.io/control-plane": ""};
-/** Three clusters of eight machines, on AWS. */
+/** The objects of three AWS clusters with eight machines each. */
 export const items = [
-  ...several(3, listed("cluster.x-k8s.io/v1beta2", "Cluster")),
-  ...several(9, listed("cluster.x-k8s.io/v1beta2", "Machine", controlPlane)),
-  ...several(15, listed("cluster.x-k8s.io/v1beta2", "Machine"), "worker"),
-  ...several(6, listed("cluster.x-k8s.io/v1beta2", "MachineDeployment")),
-  ...several(3, listed("infrastructure.cluster.x-k8s.io/v1beta2", "AWSCluster")),
-  ...several(24, listed("infrastructure.cluster.x-k8s.io/v1beta2", "AWSMachine")),
-  ...several(24, listed("bootstrap.cluster.x-k8s.io/v1beta2", "KubeadmConfig", {}, "x".repeat(2_000)))
+  ...replicate(3, listed("cluster.x-k8s.io/v1beta2", "Cluster")),
+  ...replicate(9, listed("cluster.x-k8s.io/v1beta2", "Machine", controlPlane)),
+  ...replicate(15, listed("cluster.x-k8s.io/v1beta2", "Machine"), "worker"),
+  ...replicate(6, listed("cluster.x-k8s.io/v1beta2", "MachineDeployment")),
+  ...replicate(3, listed("infrastructure.cluster.x-k8s.io/v1beta2", "AWSCluster")),
+  ...replicate(24, listed("infrastructure.cluster.x-k8s.io/v1beta2", "AWSMachine")),
+  ...replicate(24, listed("bootstrap.cluster.x-k8s.io/v1beta2", "KubeadmConfig", {}, "x".repeat(2_000)))
 ];
-export const list = (objects: readonly unknown[]) =>
+
+/** Returns the objects as kubectl's JSON list. */
+export const list = (objects: readonly unknown[]): string =>
   JSON.stringify({apiVersion: "v1", kind: "List", items: objects}, null, 4);

@@ -1,4 +1,6 @@
-/** A page of metrics as a management cluster has them, so many seconds after its counters began. */
+// Simulates the /metrics endpoint of a management cluster for a real Prometheus to scrape.
+
+/** Returns the metrics text at the given number of seconds after the counters started. */
 export function metricsPage(seconds: number): string {
   return `${[...objects, ...gauges, ...counters(seconds)].join("\n")}\n`;
 }
@@ -13,7 +15,7 @@ const groups: Record<string, Record<string, number>> = {
   "": {secrets: 350, namespaces: 30, pods: 200}
 };
 
-/** Kubernetes 1.34 has both metrics, and an API server that cannot count says -1. */
+/** The object counts. Kubernetes 1.34 exposes both metrics, and reports -1 for a type that it cannot count. */
 const objects = Object.entries(groups).flatMap(([group, counts]) =>
   Object.entries(counts).flatMap(([resource, count]) => [
     `apiserver_resource_objects{group="${group}",resource="${resource}"} ${count}`,
@@ -66,10 +68,10 @@ function counters(seconds: number): string[] {
   ];
 }
 
-/** Cumulative counts of each bucket a second. */
+/** Returns a histogram's bucket lines. `buckets` gives each bucket's cumulative count per second. */
 function histogram(name: string, labels: string, buckets: Record<string, number>, seconds: number): string[] {
-  const most = Math.max(...Object.values(buckets));
-  return Object.entries({...buckets, "+Inf": most}).map(
+  const total = Math.max(...Object.values(buckets));
+  return Object.entries({...buckets, "+Inf": total}).map(
     ([le, count]) => `${name}_bucket{${labels}le="${le}"} ${Math.round(count * seconds)}`
   );
 }

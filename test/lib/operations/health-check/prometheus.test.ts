@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {measuredValues} from "../../../../src/lib/operations/health-check/limits.js";
 import {readPrometheus} from "../../../../src/lib/operations/health-check/prometheus.js";
 import {verify} from "../../../library.js";
@@ -17,69 +17,79 @@ const valueIn = (content: unknown, id: string) => {
   return found?.problem || found?.value;
 };
 
-test("readPrometheus(text) reads an object of answers, and turns them into the unit of their query", () => {
-  const byQuery = readOne({...healthy, mine: vector(["1"])});
-  expect(byQuery.size).toBe(Object.keys(healthy).length);
-  expect(valueIn(healthy, "etcd-size")).toBe(700);
-  expect(valueIn(healthy, "fsync-p99")).toBeCloseTo(3.1, 9);
-  expect(valueIn(healthy, "reconciles")).toBeCloseTo(11.6, 9);
-  expect(valueIn(healthy, "queue-depth")).toBe(71);
-});
+describe("Prometheus result parsing", () => {
+  test("reads results keyed by query ID and converts them to each query's unit", () => {
+    const byQuery = readOne({...healthy, mine: vector(["1"])});
+    expect(byQuery.size).toBe(Object.keys(healthy).length);
+    expect(valueIn(healthy, "etcd-size")).toBe(700);
+    expect(valueIn(healthy, "fsync-p99")).toBeCloseTo(3.1, 9);
+    expect(valueIn(healthy, "reconciles")).toBeCloseTo(11.6, 9);
+    expect(valueIn(healthy, "queue-depth")).toBe(71);
+  });
 
-test("readPrometheus(text) reads a list by id or by query, and a single answer by the name of its file", () => {
-  const [first] = queries;
-  const list = [
-    {query: first?.query, answer: vector(["7"])},
-    {id: "etcd-size", answer: vector(["5e8"])},
-    {query: "up", answer: vector(["1"])}
-  ];
-  expect([...readOne(list).keys()]).toEqual(["clusters", "etcd-size"]);
-  expect(() => readOne(list.slice(2))).toThrow("no result matches a Headroom query (found up)");
-  expect([...readOne(vector(["5e8"]), "/tmp/answers/etcd-size.json").keys()]).toEqual(["etcd-size"]);
-  expect([...readOne(vector(["5e8"]), "C:\\answers\\etcd-size.json").keys()]).toEqual(["etcd-size"]);
-});
+  test("matches a list of results by query ID or query text", () => {
+    const [first] = queries;
+    const list = [
+      {query: first?.query, answer: vector(["7"])},
+      {id: "etcd-size", answer: vector(["5e8"])},
+      {query: "up", answer: vector(["1"])}
+    ];
+    expect([...readOne(list).keys()]).toEqual(["clusters", "etcd-size"]);
+    expect(() => readOne(list.slice(2))).toThrow("no result matches a Headroom query (found up)");
+  });
 
-test("readPrometheus(one answer in any form) reads that of a range, its data or result alone, and promtool's lines", () => {
-  const metric = {job: "etcd"};
-  const result = [{metric, value: [1, "5e8"]}];
-  const range = {
-    resultType: "matrix",
-    result: [
-      {
-        metric,
-        values: [
-          [0, "1"],
-          [1, "5e8"]
-        ]
-      }
-    ]
-  };
-  const forms = [{resultType: "vector", result}, result, {status: "success", data: range}, '{job="etcd"} => 5e8 @[1]'];
-  for (const form of forms)
-    expect(readOne(form, "etcd-size.json").get("etcd-size")).toEqual({
-      samples: [{labels: new Map([["job", "etcd"]]), value: 5e8}]
-    });
-});
+  test("matches a single result by its file name", () => {
+    expect([...readOne(vector(["5e8"]), "/tmp/answers/etcd-size.json").keys()]).toEqual(["etcd-size"]);
+    expect([...readOne(vector(["5e8"]), "C:\\answers\\etcd-size.json").keys()]).toEqual(["etcd-size"]);
+  });
 
-test("measuredValues(queries, several answers) takes the worst to each query, of a quota the least", () => {
-  const quota = (gib: number) => vector([String(gib * 2 ** 30)]);
-  const first = {"etcd-size": vector(["9e8"]), "etcd-quota": quota(8), "queue-depth": vector(["4"])};
-  const second = {
-    "etcd-size": vector(["5e8"]),
-    "etcd-quota": quota(2),
-    "queue-depth": vector(["NaN"]),
-    series: vector(["7"])
-  };
-  for (const order of [
-    [first, second],
-    [second, first]
-  ]) {
-    const answers = read(order.map((set) => JSON.stringify(set)).join("\n"));
-    const value = (id: string) => measuredValues(queries, answers).find(({query}) => query.id === id)?.value;
-    expect([answers.length, ...["etcd-size", "etcd-quota", "queue-depth", "series"].map(value)]).toEqual([
-      2, 900, 2, 4, 7
-    ]);
-  }
-  const asked = ["5e8", "9e8"].map((size) => ({id: "etcd-size", answer: vector([size])}));
-  expect(measuredValues(queries, read(asked)).find(({query}) => query.id === "etcd-size")?.value).toBe(900);
+  test("accepts range results, partial responses and promtool output", () => {
+    const metric = {job: "etcd"};
+    const result = [{metric, value: [1, "5e8"]}];
+    const range = {
+      resultType: "matrix",
+      result: [
+        {
+          metric,
+          values: [
+            [0, "1"],
+            [1, "5e8"]
+          ]
+        }
+      ]
+    };
+    const forms = [
+      {resultType: "vector", result},
+      result,
+      {status: "success", data: range},
+      '{job="etcd"} => 5e8 @[1]'
+    ];
+    for (const form of forms)
+      expect(readOne(form, "etcd-size.json").get("etcd-size")).toEqual({
+        samples: [{labels: new Map([["job", "etcd"]]), value: 5e8}]
+      });
+  });
+
+  test("keeps the worst value across multiple results, which for a quota is the lowest", () => {
+    const quota = (gib: number) => vector([String(gib * 2 ** 30)]);
+    const first = {"etcd-size": vector(["9e8"]), "etcd-quota": quota(8), "queue-depth": vector(["4"])};
+    const second = {
+      "etcd-size": vector(["5e8"]),
+      "etcd-quota": quota(2),
+      "queue-depth": vector(["NaN"]),
+      series: vector(["7"])
+    };
+    for (const order of [
+      [first, second],
+      [second, first]
+    ]) {
+      const answers = read(order.map((set) => JSON.stringify(set)).join("\n"));
+      const value = (id: string) => measuredValues(queries, answers).find(({query}) => query.id === id)?.value;
+      expect([answers.length, ...["etcd-size", "etcd-quota", "queue-depth", "series"].map(value)]).toEqual([
+        2, 900, 2, 4, 7
+      ]);
+    }
+    const repeatedResults = ["5e8", "9e8"].map((size) => ({id: "etcd-size", answer: vector([size])}));
+    expect(measuredValues(queries, read(repeatedResults)).find(({query}) => query.id === "etcd-size")?.value).toBe(900);
+  });
 });

@@ -6,7 +6,7 @@ import type {AddressInfo} from "node:net";
 import {join} from "node:path";
 import {setTimeout as sleep} from "node:timers/promises";
 import {promisify} from "node:util";
-import {expect, onTestFinished, test} from "vitest";
+import {describe, expect, onTestFinished, test} from "vitest";
 import {freePort, inWorkspace, startServer, type Workspace} from "../../../../lab/processes.js";
 import {measuredAgainst} from "../../../../src/lib/operations/health-check/compare.js";
 import {checkFio, fioCommand, p99Of, readFio} from "../../../../src/lib/operations/health-check/fio.js";
@@ -22,60 +22,63 @@ const fleet = plan({clusters: 300}, catalog);
 
 const folder = folderOfFile();
 
-test("a real fio runs the command, and its JSON is read and checked", () => {
-  const small = {
-    directory: folder,
-    output: join(folder, "fio.json"),
-    "etcd-wal/size": "1m",
-    "concurrent/size": "8m",
-    "concurrent/runtime": "1"
-  };
-  const {command} = fioCommand(fioOptions, small);
-  execFileSync("bash", ["-c", command], {stdio: "ignore"});
-  const results = readFio(readFileSync(small.output, "utf8"));
-  const [{wal: [wal] = [], concurrent = undefined, leftOut = undefined} = {}] = results;
-  if (!wal) throw new Error("no job");
-  expect([results.length, wal.name, concurrent?.name, leftOut]).toEqual([1, "etcd-wal", "concurrent", []]);
-  expect(wal.writes).toBe(455); // whole writes of 2,300 bytes in 1 MiB
-  expect(wal.percentiles.map(({percent}) => percent)).toEqual(expect.arrayContaining([50, 90, 95, 99, 99.9, 99.99]));
-  expect(p99Of(wal)).toBeGreaterThan(0);
-  expect(checkFio(results, fleet, verify()).rows.every(({status}) => status !== "not measured")).toBe(true);
+describe("disk benchmark with a real fio", () => {
+  test("measures every target with the generated command", () => {
+    const small = {
+      directory: folder,
+      output: join(folder, "fio.json"),
+      "etcd-wal/size": "1m",
+      "concurrent/size": "8m",
+      "concurrent/runtime": "1"
+    };
+    const {command} = fioCommand(fioOptions, small);
+    execFileSync("bash", ["-c", command], {stdio: "ignore"});
+    const results = readFio(readFileSync(small.output, "utf8"));
+    const [{wal: [wal] = [], concurrent = undefined, leftOut = undefined} = {}] = results;
+    if (!wal) throw new Error("no job");
+    expect([results.length, wal.name, concurrent?.name, leftOut]).toEqual([1, "etcd-wal", "concurrent", []]);
+    expect(wal.writes).toBe(455); // 1 MiB holds 455 whole writes of 2,300 bytes.
+    expect(wal.percentiles.map(({percent}) => percent)).toEqual(expect.arrayContaining([50, 90, 95, 99, 99.9, 99.99]));
+    expect(p99Of(wal)).toBeGreaterThan(0);
+    expect(checkFio(results, fleet, verify()).rows.every(({status}) => status !== "not measured")).toBe(true);
+  });
+
+  test("rejects the output of the guide's mixed read/write command and suggests a fix", () => {
+    const output = join(folder, "randrw.json");
+    const options = ["--name=etcd-test", "--rw=randrw", "--bs=4k", "--size=1m", `--directory=${folder}`];
+    execFileSync("fio", [...options, "--output-format=json", `--output=${output}`], {stdio: "ignore"});
+    expect(() => readFio(readFileSync(output, "utf8"))).toThrowErrorMatchingInlineSnapshot(
+      `[Error: job etcd-test includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1]`
+    );
+  });
 });
 
-test("what S001's fio command writes is refused with what to do instead", () => {
-  const output = join(folder, "randrw.json");
-  const options = ["--name=etcd-test", "--rw=randrw", "--bs=4k", "--size=1m", `--directory=${folder}`];
-  execFileSync("fio", [...options, "--output-format=json", `--output=${output}`], {stdio: "ignore"});
-  expect(() => readFio(readFileSync(output, "utf8"))).toThrowErrorMatchingInlineSnapshot(
-    `[Error: job etcd-test includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1]`
-  );
-});
+describe("headroom-promql.sh", () => {
+  test("passes bash -n and shellcheck", () => {
+    const script = join(folder, "headroom-promql.sh");
+    writeFileSync(script, promqlScript(fleet, verify(), catalog));
+    expect(spawnSync("bash", ["-n", script], {encoding: "utf8"}).stderr).toBe("");
+    expect(spawnSync("shellcheck", [script], {encoding: "utf8"}).stdout).toBe("");
+  });
 
-test("the script that asks Prometheus is one that bash and shellcheck accept", () => {
-  const script = join(folder, "headroom-promql.sh");
-  writeFileSync(script, promqlScript(fleet, verify(), catalog));
-  expect(spawnSync("bash", ["-n", script], {encoding: "utf8"}).stderr).toBe("");
-  expect(spawnSync("shellcheck", [script], {encoding: "utf8"}).stdout).toBe("");
-});
+  test("records an error for every query if Prometheus does not respond", async () => {
+    const server = createServer((request) => request.socket.destroy()).listen(0, "127.0.0.1");
+    onTestFinished(() => void server.close());
+    await once(server, "listening");
+    const [answers] = await runQueryScript(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+    expect(answers?.size).toBe(queries.length);
+    for (const answer of answers?.values() ?? [])
+      expect(answer).toEqual({error: "Prometheus error: Prometheus did not respond"});
+  }, 120_000);
 
-test("a Prometheus that does not answer is said in every answer", async () => {
-  const server = createServer((request) => request.socket.destroy()).listen(0, "127.0.0.1");
-  onTestFinished(() => void server.close());
-  await once(server, "listening");
-  const [answers] = await ask(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
-  expect(answers?.size).toBe(queries.length);
-  for (const answer of answers?.values() ?? [])
-    expect(answer).toEqual({error: "Prometheus error: Prometheus did not respond"});
-}, 120_000);
-
-test("a real Prometheus answers every query, and its answers are held against a plan", async () => {
-  await inWorkspace(2, async (workspace) => {
-    const answers = await ask(await prometheus(workspace), "a token");
-    expect(answers.map(({size}) => size)).toEqual([queries.length]);
-    for (const [id, answer] of answers[0] ?? []) expect([id, "error" in answer && answer.error]).toEqual([id, false]);
-    const measured = measuredAgainst(fleet, answers, {...verify(), catalog});
-    const valueFor = (id: string) => measured.values.find(({query}) => query.id === id)?.value;
-    expect(exact.map((id) => `${id} ${valueFor(id)}`)).toMatchInlineSnapshot(`
+  test("collects results from a real Prometheus that can be compared with a plan", async () => {
+    await inWorkspace(2, async (workspace) => {
+      const answers = await runQueryScript(await startPrometheus(workspace), "a token");
+      expect(answers.map(({size}) => size)).toEqual([queries.length]);
+      for (const [id, answer] of answers[0] ?? []) expect([id, "error" in answer && answer.error]).toEqual([id, false]);
+      const measured = measuredAgainst(fleet, answers, {...verify(), catalog});
+      const valueFor = (id: string) => measured.values.find(({query}) => query.id === id)?.value;
+      expect(stableQueryIds.map((id) => `${id} ${valueFor(id)}`)).toMatchInlineSnapshot(`
       [
         "clusters 12",
         "machines 240",
@@ -92,12 +95,12 @@ test("a real Prometheus answers every query, and its answers are held against a 
         "in-flight 6",
       ]
     `);
-    expect(valueFor("fsync-p99")).toBeCloseTo(3.6, 0);
-    expect(
-      measured.values
-        .filter(({query, value}) => value === null && !["retention", "leader-changes"].includes(query.id))
-        .map(({query, problem}) => `${query.id}: ${problem}`)
-    ).toMatchInlineSnapshot(`
+      expect(valueFor("fsync-p99")).toBeCloseTo(3.6, 0);
+      expect(
+        measured.values
+          .filter(({query, value}) => value === null && !["retention", "leader-changes"].includes(query.id))
+          .map(({query, problem}) => `${query.id}: ${problem}`)
+      ).toMatchInlineSnapshot(`
       [
         "etcd-rtt: no data: no scrape target exposes this metric",
         "etcd-memory: no data: no scrape target exposes this metric",
@@ -109,22 +112,23 @@ test("a real Prometheus answers every query, and its answers are held against a 
         "series-per-cluster: no data: no scrape target exposes this metric",
       ]
     `);
-    expect(measured.reconcilers.map(({label, measured}) => [label, (measured ?? 0) > 0])).toEqual([
-      ["Reconcile rate (topology/cluster)", true],
-      ["Reconcile rate (machine)", true]
-    ]);
-    expect(asInputs(measured.values, fleet, {clusters: 300})).toMatchObject({
-      clusters: 12,
-      machines: 240,
-      machineDeployments: 2,
-      controlPlaneMachines: 3,
-      provider: "nutanix"
+      expect(measured.reconcilers.map(({label, measured}) => [label, (measured ?? 0) > 0])).toEqual([
+        ["Reconcile rate (topology/cluster)", true],
+        ["Reconcile rate (machine)", true]
+      ]);
+      expect(asInputs(measured.values, fleet, {clusters: 300})).toMatchObject({
+        clusters: 12,
+        machines: 240,
+        machineDeployments: 2,
+        controlPlaneMachines: 3,
+        provider: "nutanix"
+      });
     });
-  });
-}, 120_000);
+  }, 120_000);
+});
 
-/** Values that do not hang on how long Prometheus has been running. */
-const exact = [
+/** The queries whose values do not depend on how long Prometheus has been running. */
+const stableQueryIds = [
   "clusters",
   "machines",
   "objects",
@@ -140,16 +144,17 @@ const exact = [
   "in-flight"
 ];
 
-/** Waits beside the script, since the page that Prometheus scrapes is served from here. */
-async function ask(address: string, token = "") {
-  const [script, output] = [join(folder, "ask.sh"), join(folder, "answers.json")];
+/** Runs the query script asynchronously, because this process must keep serving the page that Prometheus scrapes. */
+async function runQueryScript(address: string, token = "") {
+  const script = join(folder, "ask.sh");
+  const output = join(folder, "answers.json");
   writeFileSync(script, promqlScript(fleet, verify(), catalog));
   await promisify(execFile)("bash", [script, address, output], {env: {...process.env, PROMETHEUS_TOKEN: token}});
   return readPrometheus(readFileSync(output, "utf8"), queries);
 }
 
-/** A Prometheus on loopback that scrapes a page of metrics and itself, after a few scrapes. */
-async function prometheus(workspace: Workspace): Promise<string> {
+/** Starts a Prometheus on loopback that scrapes the sample metrics and itself. Returns its URL after a few scrapes. */
+async function startPrometheus(workspace: Workspace): Promise<string> {
   const page = await servePage(workspace);
   const listen = `127.0.0.1:${await freePort()}`;
   const jobs = [
@@ -166,17 +171,17 @@ async function prometheus(workspace: Workspace): Promise<string> {
   ];
   await startServer(workspace, "prometheus", args, `http://${listen}/-/ready`);
   for (const end = Date.now() + 60_000; page.scrapes() < 3 && Date.now() < end; ) await sleep(200);
-  await sleep(2_500); // for its own second scrape to be stored
+  await sleep(2_500); // Wait until Prometheus has stored its second scrape of itself.
   return `http://${listen}`;
 }
 
 async function servePage({atEnd}: Workspace) {
-  const began = Date.now();
+  const startTime = Date.now();
   let scrapes = 0;
   const server = createServer((_, response) => {
     scrapes++;
     response.setHeader("content-type", "text/plain; version=0.0.4");
-    response.end(metricsPage((Date.now() - began) / 1_000));
+    response.end(metricsPage((Date.now() - startTime) / 1_000));
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
   atEnd(async () => {

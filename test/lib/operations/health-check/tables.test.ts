@@ -1,26 +1,31 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {demandFigureKeys} from "../../../../src/lib/catalog/vocabulary.js";
 import {verify} from "../../../library.js";
 
-test("loadVerify() reads queries and options, each with where it is from", () => {
-  const {queries, fioOptions} = verify();
-  for (const {evidence, source, section} of queries) expect([evidence, source, section].every(Boolean)).toBe(true);
-  for (const {why, source} of fioOptions) expect([why, source].every(Boolean)).toBe(true);
-  const figures = queries.flatMap(({figure}) => demandFigureKeys.filter((key) => key === figure));
-  expect(figures.length).toBeGreaterThan(15);
-  expect(new Set(figures).size).toBe(figures.length);
-});
+describe("health check data tables", () => {
+  test("cite a source for every query and fio option", () => {
+    const {queries, fioOptions} = verify();
+    for (const {evidence, source, section} of queries) expect([evidence, source, section].every(Boolean)).toBe(true);
+    for (const {why, source} of fioOptions) expect([why, source].every(Boolean)).toBe(true);
+  });
 
-test("no query asks for a metric that does not exist upstream", () => {
-  const all = verify()
-    .queries.map(({query}) => query)
-    .join("\n");
-  for (const name of [
-    "capi_machine_phase",
-    "capi_cluster_phase",
-    "capi_cluster_created_total",
-    "nutanix_api",
-    "nutanix_vm"
-  ])
-    expect(all).not.toContain(name);
+  test("have at most one query per modeled demand value", () => {
+    const figures = verify().queries.flatMap(({figure}) => demandFigureKeys.filter((key) => key === figure));
+    expect(figures.length).toBeGreaterThan(15);
+    expect(new Set(figures).size).toBe(figures.length);
+  });
+
+  test("do not query metrics that are known not to exist upstream", () => {
+    const all = verify()
+      .queries.map(({query}) => query)
+      .join("\n");
+    for (const name of [
+      "capi_machine_phase",
+      "capi_cluster_phase",
+      "capi_cluster_created_total",
+      "nutanix_api",
+      "nutanix_vm"
+    ])
+      expect(all).not.toContain(name);
+  });
 });

@@ -1,5 +1,5 @@
 import {readdirSync, readFileSync} from "node:fs";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {parseAllDocuments, stringify, visit} from "yaml";
 import {checkFlags, checkText} from "../../../../../src/lib/operations/config/check/check.js";
 import {variable} from "../../../../../src/lib/operations/config/context.js";
@@ -7,11 +7,11 @@ import {newest, tables} from "../../../../config-context.js";
 import {everyFile, fleetContextFor} from "../../../../fleet-context.js";
 
 const check = (text: string, versions = {}) => checkText(text, {...newest, ...versions}, tables);
-const named = (text: string, versions = {}) =>
+const listFindings = (text: string, versions = {}) =>
   check(text, versions).findings.map(({line, component, name, problem}) => [line, component, name, problem]);
 const fixture = (name: string) => readFileSync(`test/fixtures/manifests/${name}`, "utf8");
 
-/** What is wrong in each fixture, and the sentence about it; the fixtures have the shapes of real files. */
+/** The expected summary and findings of each fixture. The fixtures are modeled on real files. */
 const fixtures: Readonly<Record<string, readonly [sentence: string, ...wrong: (readonly unknown[])[]]>> = {
   "core-components.yaml": [
     "Checked 5 flags in 1 component: 1 error. Could not validate the value of 1 flag.",
@@ -77,301 +77,340 @@ const fixtures: Readonly<Record<string, readonly [sentence: string, ...wrong: (r
   ]
 };
 
-for (const [name, [sentence, ...wrong]] of Object.entries(fixtures))
-  test(`checkText(${name}) counts what it checked, and names what is wrong with its line`, () => {
-    expect(named(fixture(name))).toEqual(wrong);
-    expect(check(fixture(name)).sentence).toBe(sentence);
+describe("flag check of manifest files", () => {
+  for (const [name, [summary, ...expectedFindings]] of Object.entries(fixtures))
+    test(`reports the summary and each invalid flag with its line in ${name}`, () => {
+      expect(listFindings(fixture(name))).toEqual(expectedFindings);
+      expect(check(fixture(name)).sentence).toBe(summary);
+    });
+
+  test("accounts for every flag outside comments and prose", () => {
+    for (const name of readdirSync("test/fixtures/manifests")) {
+      const text = fixture(name).replace(/^ *#.*$|.*(?:Description|Set by|last-applied).*/gm, "");
+      const {checked, unlisted, unknown} = check(text);
+      const reportedCount = [...checked, ...unknown].reduce((sum, {flags}) => sum + flags, unlisted);
+      expect([name, reportedCount]).toEqual([
+        name,
+        Math.max(reportedCount, text.match(/(?<![\w-])--[a-z]/g)?.length ?? 0)
+      ]);
+    }
   });
 
-test("checkText(any file) tells of every word with two dashes outside of comments and prose", () => {
-  for (const name of readdirSync("test/fixtures/manifests")) {
-    const text = fixture(name).replace(/^ *#.*$|.*(?:Description|Set by|last-applied).*/gm, "");
-    const {checked, unlisted, unknown} = check(text);
-    const told = [...checked, ...unknown].reduce((sum, {flags}) => sum + flags, unlisted);
-    expect([name, told]).toEqual([name, Math.max(told, text.match(/(?<![\w-])--[a-z]/g)?.length ?? 0)]);
-  }
-});
+  test("gives the same result with other line endings or a Markdown code fence", () => {
+    for (const name of ["kubeadm-v1beta3.yaml", "etcd.service", "patch.sh"]) {
+      const {findings, sentence} = check(fixture(name));
+      for (const end of ["\r\n", "\r"])
+        expect(check(fixture(name).replaceAll("\n", end))).toMatchObject({findings, sentence});
+      expect(check(`Raise \`--v\`:\n\`\`\`\n${fixture(name)}\`\`\`\nSee --help.\n`).sentence).toBe(sentence);
+    }
+  });
 
-test("checkText(with the line ends of Windows, copied with its fence, on one line of JSON) finds the same", () => {
-  for (const name of ["kubeadm-v1beta3.yaml", "etcd.service", "patch.sh"]) {
-    const {findings, sentence} = check(fixture(name));
-    for (const end of ["\r\n", "\r"])
-      expect(check(fixture(name).replaceAll("\n", end))).toMatchObject({findings, sentence});
-    expect(check(`Raise \`--v\`:\n\`\`\`\n${fixture(name)}\`\`\`\nSee --help.\n`).sentence).toBe(sentence);
-  }
-  const tabs = fixture("kubeadm-v1beta3.yaml").replace(/^ +/gm, (blanks) => "\t".repeat(blanks.length / 2));
-  expect(check(tabs).findings).toEqual(check(fixture("kubeadm-v1beta3.yaml")).findings);
-  const json = JSON.stringify(JSON.parse(fixture("capa-live.json")));
-  expect(check(json).sentence).toBe(check(fixture("capa-live.json")).sentence);
-});
+  test("gives the same findings for YAML indented with tabs", () => {
+    const tabs = fixture("kubeadm-v1beta3.yaml").replace(/^ +/gm, (spaces) => "\t".repeat(spaces.length / 2));
+    expect(check(tabs).findings).toEqual(check(fixture("kubeadm-v1beta3.yaml")).findings);
+  });
 
-test("checkText(static pods of kubeadm and RKE2) holds them to the versions of their images, and finds none wrong", () => {
-  for (const [name, flags, versions] of [
-    ["kubeadm-static-pods.yaml", 75, ["v1.36.2"]],
-    ["rke2-static-pods.yaml", 86, ["v1.33.5", "v1.36"]]
-  ] as const) {
-    const {findings, checked} = check(fixture(name));
-    expect([name, findings.filter(({problem}) => problem !== "not-listed")]).toEqual([name, []]);
-    expect([name, checked.reduce((sum, one) => sum + one.flags, 0)]).toEqual([name, flags]);
-    expect(checked.find(({component}) => component === "kube-apiserver")?.versions).toEqual(versions);
-  }
-});
+  test("gives the same summary for single-line JSON", () => {
+    const json = JSON.stringify(JSON.parse(fixture("capa-live.json")));
+    expect(check(json).sentence).toBe(check(fixture("capa-live.json")).sentence);
+  });
 
-test("checkText(configuration of a cluster) holds it to the Kubernetes version that it names, and to its etcd", () => {
-  const versionsOf = (text: string, versions = {}) =>
-    check(text, versions).checked.map(({component, versions}) => [component, ...versions]);
-  const kubeadm = (version: string) =>
-    `kind: ClusterConfiguration\nkubernetesVersion: ${version}\netcd:\n  local:\n    extraArgs:\n      experimental-initial-corrupt-check: "true"\napiServer:\n  extraArgs:\n    v: "2"\n`;
-  expect(check(kubeadm("1.30.4")).findings).toEqual([]);
-  expect(versionsOf(kubeadm("1.30.4"))).toEqual([
-    ["etcd", "v3.5"],
-    ["kube-apiserver", "v1.30.4"]
-  ]);
-  expect(versionsOf(kubeadm("1.28.2"))[0]).toEqual(["etcd"]); // with one that the tables do not know
-  expect(versionsOf(kubeadm("1.30.4"), {asked: ["etcd", "kubernetes"]})).toEqual([
-    ["etcd", newest.etcd],
-    ["kube-apiserver", newest.kubernetes]
-  ]);
-  const patch = (condition: string) =>
-    `patches:\n- ${condition}name: a\n  value:\n    apiServer:\n      extraArgs:\n        cloud-provider: external\n`;
-  expect(named(patch(""))).toEqual([[6, "kube-apiserver", "--cloud-provider", "removed"]]); // CHANGELOG-1.33
-  expect(named(patch("enabledIf: '{{ semverCompare \"<1.33\" .version }}'\n  ").replace(/^\S+\n/, ""))).toEqual([]);
+  test("validates kubeadm and RKE2 static pods against their image versions", () => {
+    for (const [name, flags, versions] of [
+      ["kubeadm-static-pods.yaml", 75, ["v1.36.2"]],
+      ["rke2-static-pods.yaml", 86, ["v1.33.5", "v1.36"]]
+    ] as const) {
+      const {findings, checked} = check(fixture(name));
+      expect([name, findings.filter(({problem}) => problem !== "not-listed")]).toEqual([name, []]);
+      expect([name, checked.reduce((sum, entry) => sum + entry.flags, 0)]).toEqual([name, flags]);
+      expect(checked.find(({component}) => component === "kube-apiserver")?.versions).toEqual(versions);
+    }
+  });
+
+  test("validates a kubeadm configuration against its own Kubernetes and etcd versions", () => {
+    const checkedVersions = (text: string, versions = {}) =>
+      check(text, versions).checked.map(({component, versions}) => [component, ...versions]);
+    const kubeadm = (version: string) =>
+      `kind: ClusterConfiguration\nkubernetesVersion: ${version}\netcd:\n  local:\n    extraArgs:\n      experimental-initial-corrupt-check: "true"\napiServer:\n  extraArgs:\n    v: "2"\n`;
+    expect(check(kubeadm("1.30.4")).findings).toEqual([]);
+    expect(checkedVersions(kubeadm("1.30.4"))).toEqual([
+      ["etcd", "v3.5"],
+      ["kube-apiserver", "v1.30.4"]
+    ]);
+    expect(checkedVersions(kubeadm("1.28.2"))[0]).toEqual(["etcd"]); // The catalog lacks this release's etcd version.
+    expect(checkedVersions(kubeadm("1.30.4"), {asked: ["etcd", "kubernetes"]})).toEqual([
+      ["etcd", newest.etcd],
+      ["kube-apiserver", newest.kubernetes]
+    ]);
+  });
+
+  test("reports a removed flag in a patch unless the patch targets older versions", () => {
+    const patch = (condition: string) =>
+      `patches:\n- ${condition}name: a\n  value:\n    apiServer:\n      extraArgs:\n        cloud-provider: external\n`;
+    expect(listFindings(patch(""))).toEqual([[6, "kube-apiserver", "--cloud-provider", "removed"]]); // CHANGELOG-1.33
+    expect(
+      listFindings(patch("enabledIf: '{{ semverCompare \"<1.33\" .version }}'\n  ").replace(/^\S+\n/, ""))
+    ).toEqual([]);
+  });
 });
 
 const deployment = (name: string, container: string) =>
   `kind: Deployment\nmetadata:\n  name: ${name}\nspec:\n  template:\n    spec:\n      containers:\n      - ${container}\n`;
 
-test("checkText(what only looks like a component) leaves sidecars, other workloads and other programs alone", () => {
-  const unknown = (text: string) => [named(text), check(text).unknown.map(({name}) => name)];
-  const proxy = deployment("capi-controller-manager", "args: [--v=10]\n        name: kube-rbac-proxy");
-  expect(unknown(proxy)).toEqual([[], ["container kube-rbac-proxy"]]);
-  const nameless = deployment("capi-controller-manager", "args: [--x=1]\n        image: example.com/proxy:v1");
-  expect(unknown(nameless)).toEqual([[], ["container proxy"]]);
-  const operator = deployment("azureserviceoperator-controller-manager", "args: [--x=1]\n        name: manager");
-  expect(unknown(operator)).toEqual([[], ["Deployment azureserviceoperator-controller-manager"]]);
-  const helm = "controllerManager:\n  manager:\n    args:\n    - --metrics-bind-address=:8443\n";
-  expect(unknown(helm)).toEqual([[], ["controllerManager"]]);
-  expect(unknown("etcd grpc-proxy start --endpoints=a\ncurl --fail http://etcd:2379\n")).toEqual([
-    [],
-    ["grpc-proxy", "curl"]
-  ]);
-  expect(unknown('etcd() {\n  etcdctl "$@"\n}\netcd --endpoints=a member list\n')).toEqual([[], ["etcd"]]);
-  expect(named("systemctl restart etcd --no-block\nhelm upgrade capi-controller-manager --install\n")).toEqual([]);
-  expect(check("apiVersion: v1\nkind: Pod\n")).toMatchObject({
-    isEmpty: true,
-    sentence: expect.stringMatching(/^Nothing/)
+describe("flag check: component detection", () => {
+  test("skips sidecars, unrelated workloads and other programs", () => {
+    const unknown = (text: string) => [listFindings(text), check(text).unknown.map(({name}) => name)];
+    const proxy = deployment("capi-controller-manager", "args: [--v=10]\n        name: kube-rbac-proxy");
+    expect(unknown(proxy)).toEqual([[], ["container kube-rbac-proxy"]]);
+    const nameless = deployment("capi-controller-manager", "args: [--x=1]\n        image: example.com/proxy:v1");
+    expect(unknown(nameless)).toEqual([[], ["container proxy"]]);
+    const operator = deployment("azureserviceoperator-controller-manager", "args: [--x=1]\n        name: manager");
+    expect(unknown(operator)).toEqual([[], ["Deployment azureserviceoperator-controller-manager"]]);
+    const helm = "controllerManager:\n  manager:\n    args:\n    - --metrics-bind-address=:8443\n";
+    expect(unknown(helm)).toEqual([[], ["controllerManager"]]);
+    expect(unknown("etcd grpc-proxy start --endpoints=a\ncurl --fail http://etcd:2379\n")).toEqual([
+      [],
+      ["grpc-proxy", "curl"]
+    ]);
+    expect(unknown('etcd() {\n  etcdctl "$@"\n}\netcd --endpoints=a member list\n')).toEqual([[], ["etcd"]]);
+    expect(listFindings("systemctl restart etcd --no-block\nhelm upgrade capi-controller-manager --install\n")).toEqual(
+      []
+    );
+  });
+
+  test("reports a manifest without flags as empty", () => {
+    expect(check("apiVersion: v1\nkind: Pod\n")).toMatchObject({
+      isEmpty: true,
+      sentence: expect.stringMatching(/^Nothing/)
+    });
+  });
+
+  const IMAGE = "registry.k8s.io/cluster-api/cluster-api-controller:v1.9.3";
+  const ADD = {op: "add", path: "/spec/template/spec/containers/0/args/-", value: "--nonsense=1"};
+  const target = {kind: "Deployment", name: "capi-controller-manager"};
+  const toFlowStyle = (value: unknown, lineWidth = 0) => stringify(value, {collectionStyle: "flow", lineWidth}).trim();
+  const indent = (text: string, spaces: number) => text.replace(/^/gm, " ".repeat(spaces));
+
+  test.each([
+    [
+      "a flow-style container",
+      deployment("a", `{name: manager, image: "${IMAGE}", args: ["--leader-elect", "--nonsense=1"]}`)
+    ],
+    [
+      "a multiline flow-style container",
+      deployment("a", `{args: [--nonsense=1],\n        image: ${IMAGE},\n        name: manager}`)
+    ],
+    [
+      "flow-style metadata",
+      "kind: Deployment\nmetadata: {name: capi-controller-manager}\nspec: {template: {spec: {containers: [{name: manager, args: [--nonsense=1]}]}}}"
+    ],
+    [
+      "a shell command in a flow-style list",
+      deployment(target.name, 'name: manager\n        command: [sh, -c, "exec /manager --nonsense=1"]')
+    ],
+    [
+      "a shell command in a block-style list",
+      deployment(
+        target.name,
+        "name: manager\n        command:\n        - /bin/sh\n        - -c\n        - /manager --nonsense=1"
+      )
+    ],
+    [
+      "a multiline shell script",
+      deployment(
+        target.name,
+        'command: ["/bin/bash", "-c"]\n        args:\n        - |\n          cd / && exec /manager \\\n            --nonsense=1'
+      )
+    ]
+  ])("attributes flags to the core controller given %s", (_, text) => {
+    expect(check(text).findings).toMatchObject([
+      {component: "core", name: "--nonsense", problem: "unknown", isGuess: false}
+    ]);
+    expect(check(text).checked).toMatchObject([
+      {guessed: 0, versions: [text.includes(IMAGE) ? "v1.9.3" : newest.capi]}
+    ]);
+  });
+
+  test("finds a kustomization's flag in every YAML style of target and patch", () => {
+    const targets = [`\n${indent(stringify(target), 4).trimEnd()}`, toFlowStyle(target), JSON.stringify(target)];
+    const patches = [
+      stringify([ADD]),
+      `- ${toFlowStyle(ADD)}`,
+      toFlowStyle([ADD]),
+      toFlowStyle([ADD], 30),
+      JSON.stringify([ADD]),
+      JSON.stringify([ADD], null, 2)
+    ];
+    const patchTexts = [...patches.map((patch) => `|-\n${indent(patch, 4)}`), `'${JSON.stringify([ADD])}'`];
+    for (const targetText of targets)
+      for (const patch of patchTexts)
+        for (const text of [
+          `patches:\n- target: ${targetText}\n  patch: ${patch}`,
+          `patches:\n- patch: ${patch}\n  target: ${targetText}`
+        ])
+          expect(check(text).findings, text).toMatchObject([{component: "core", name: "--nonsense", value: "1"}]);
+  });
+
+  test("gives the same findings in flow style as in block style", () => {
+    const found = (text: string) => listFindings(text).map(([, ...finding]) => finding);
+    for (const name of ["capx-components.yaml", "core-components.yaml", "kubeadm-v1beta3.yaml", "control-plane.yaml"])
+      for (const depth of [2, 4, 6, 8, 10]) {
+        const documents = parseAllDocuments(fixture(name)).map((document) => {
+          visit(document, {
+            Collection(_, node, path) {
+              node.flow = path.length > depth;
+            }
+          });
+          return document.toString({lineWidth: 0, doubleQuotedAsJSON: true});
+        });
+        expect(found(documents.join("---\n")), `${name} ${depth}`).toEqual(found(fixture(name)));
+      }
+  });
+
+  test("identifies a cluster-api-operator provider by its kind and name", () => {
+    const provider = (kind: string, name: string, spec: string) =>
+      `kind: ${kind}\nmetadata: {name: ${name}}\nspec:\n  ${spec}\n`;
+    const args = 'deployment: {containers: [{name: manager, args: {"--kube-api-qps": many}}]}';
+    expect(listFindings(provider("ControlPlaneProvider", "kubeadm", args))).toEqual([
+      [4, "kcp", "--kube-api-qps", "bad-value"]
+    ]);
+    expect(listFindings(provider("BootstrapProvider", "kubeadm", args))).toEqual([
+      [4, "cabpk", "--kube-api-qps", "bad-value"]
+    ]);
+    expect(listFindings(provider("BootstrapProvider", "talos", args))).toEqual([]);
+    const workers = "manager: {controller: {groupKindConcurrency: {AzureMachine: many}}}";
+    const additional = `additionalDeployments:\n    azureserviceoperator-controller-manager: {${args}}`;
+    const azure = provider("InfrastructureProvider", "azure", `${workers}\n  ${additional}`);
+    expect(listFindings(azure)).toEqual([[4, "capz", "--azuremachine-concurrency", "bad-value"]]);
+    expect(check(azure).unknown).toMatchObject([{flags: 1, line: 6}]);
+  });
+
+  test("does not mistake the cluster-api-operator Deployment for a provider", () => {
+    const operatorDeployment = deployment(
+      "capi-operator-controller-manager",
+      "name: manager\n        args: [--leader-elect, --watch-configsecret]"
+    );
+    expect([listFindings(operatorDeployment), check(operatorDeployment).unknown]).toEqual([
+      [],
+      [{name: "Deployment capi-operator-controller-manager", flags: 2, line: 9}]
+    ]);
+  });
+
+  test("attributes a bare flag list by its heading, or else by the best match", () => {
+    const list = "--kubeadmcontrolplane-concurrency=10\n--kube-api-qps=many\n";
+    expect(check(list).checked).toMatchObject([{component: "kcp", flags: 2, guessed: 2}]);
+    expect(listFindings(`capi-controller-manager\n${list}`)).toEqual([
+      [2, "core", "--kubeadmcontrolplane-concurrency", "unknown"],
+      [3, "core", "--kube-api-qps", "bad-value"]
+    ]);
+    expect(check("--this\n--that\n")).toMatchObject({isEmpty: true, unknown: [{flags: 2, line: 1}]});
   });
 });
 
-const IMAGE = "registry.k8s.io/cluster-api/cluster-api-controller:v1.9.3";
-const ADD = {op: "add", path: "/spec/template/spec/containers/0/args/-", value: "--nonsense=1"};
-const target = {kind: "Deployment", name: "capi-controller-manager"};
-const inBraces = (value: unknown, lineWidth = 0) => stringify(value, {collectionStyle: "flow", lineWidth}).trim();
-const indented = (text: string, blanks: number) => text.replace(/^/gm, " ".repeat(blanks));
-
-test.each([
-  [
-    "a container in braces",
-    deployment("a", `{name: manager, image: "${IMAGE}", args: ["--leader-elect", "--nonsense=1"]}`)
-  ],
-  [
-    "braces over several lines",
-    deployment("a", `{args: [--nonsense=1],\n        image: ${IMAGE},\n        name: manager}`)
-  ],
-  [
-    "metadata in braces",
-    "kind: Deployment\nmetadata: {name: capi-controller-manager}\nspec: {template: {spec: {containers: [{name: manager, args: [--nonsense=1]}]}}}"
-  ],
-  [
-    "a shell in a list",
-    deployment(target.name, 'name: manager\n        command: [sh, -c, "exec /manager --nonsense=1"]')
-  ],
-  [
-    "a shell's command as an item",
-    deployment(
-      target.name,
-      "name: manager\n        command:\n        - /bin/sh\n        - -c\n        - /manager --nonsense=1"
-    )
-  ],
-  [
-    "a shell's script",
-    deployment(
-      target.name,
-      'command: ["/bin/bash", "-c"]\n        args:\n        - |\n          cd / && exec /manager \\\n            --nonsense=1'
-    )
-  ]
-])("checkText(%s) knows whose flags they are", (_, text) => {
-  expect(check(text).findings).toMatchObject([
-    {component: "core", name: "--nonsense", problem: "unknown", isGuess: false}
-  ]);
-  expect(check(text).checked).toMatchObject([{guessed: 0, versions: [text.includes(IMAGE) ? "v1.9.3" : newest.capi]}]);
-});
-
-test("checkText(a kustomization) finds the same in every spelling of target and patch", () => {
-  const targets = [`\n${indented(stringify(target), 4).trimEnd()}`, inBraces(target), JSON.stringify(target)];
-  const patches = [
-    stringify([ADD]),
-    `- ${inBraces(ADD)}`,
-    inBraces([ADD]),
-    inBraces([ADD], 30),
-    JSON.stringify([ADD]),
-    JSON.stringify([ADD], null, 2)
-  ];
-  const written = [...patches.map((patch) => `|-\n${indented(patch, 4)}`), `'${JSON.stringify([ADD])}'`];
-  for (const one of targets)
-    for (const patch of written)
-      for (const text of [
-        `patches:\n- target: ${one}\n  patch: ${patch}`,
-        `patches:\n- patch: ${patch}\n  target: ${one}`
-      ])
-        expect(check(text).findings, text).toMatchObject([{component: "core", name: "--nonsense", value: "1"}]);
-});
-
-test("checkText(a fixture, with all that lies below some depth in braces) finds what it finds in blocks", () => {
-  const found = (text: string) => named(text).map(([, ...finding]) => finding);
-  for (const name of ["capx-components.yaml", "core-components.yaml", "kubeadm-v1beta3.yaml", "control-plane.yaml"])
-    for (const depth of [2, 4, 6, 8, 10]) {
-      const documents = parseAllDocuments(fixture(name)).map((document) => {
-        visit(document, {
-          Collection(_, node, path) {
-            node.flow = path.length > depth;
-          }
-        });
-        return document.toString({lineWidth: 0, doubleQuotedAsJSON: true});
-      });
-      expect(found(documents.join("---\n")), `${name} ${depth}`).toEqual(found(fixture(name)));
+describe("flag check: findings", () => {
+  test("finds no invalid flags in the generated configuration", () => {
+    for (const provider of ["nutanix", "aws", "metal3"] as const) {
+      const fleet = {clusters: 400, machines: 9_000, layout: "sharded", provider, syncPeriodMin: 30} as const;
+      const context = fleetContextFor(fleet, {capi: "v1.9"});
+      let flags = 0;
+      for (const {path, text, values} of everyFile(context)) {
+        const {findings, checked} = checkText(text, context.versions, tables);
+        expect([path, findings.filter(({problem}) => problem !== "not-listed")]).toEqual([path, []]);
+        flags += checked.reduce((sum, entry) => sum + entry.flags, 0);
+        const isSet = values.some(({name, isDefault}) => name.startsWith("--") && !isDefault);
+        if (isSet && /^(?:kubeadm|etcd|controllers|shards)\//.test(path))
+          expect([path, checked.length > 0]).toEqual([path, true]);
+      }
+      expect(flags).toBeGreaterThan(50);
     }
-});
+  });
 
-test("checkText(a provider of cluster-api-operator) knows it by kind and name, and reads the fields of its manager as flags", () => {
-  const provider = (kind: string, name: string, spec: string) =>
-    `kind: ${kind}\nmetadata: {name: ${name}}\nspec:\n  ${spec}\n`;
-  const args = 'deployment: {containers: [{name: manager, args: {"--kube-api-qps": many}}]}';
-  expect(named(provider("ControlPlaneProvider", "kubeadm", args))).toEqual([[4, "kcp", "--kube-api-qps", "bad-value"]]);
-  expect(named(provider("BootstrapProvider", "kubeadm", args))).toEqual([[4, "cabpk", "--kube-api-qps", "bad-value"]]);
-  expect(named(provider("BootstrapProvider", "talos", args))).toEqual([]);
-  const workers = "manager: {controller: {groupKindConcurrency: {AzureMachine: many}}}";
-  const beside = `additionalDeployments:\n    azureserviceoperator-controller-manager: {${args}}`;
-  const azure = provider("InfrastructureProvider", "azure", `${workers}\n  ${beside}`);
-  expect(named(azure)).toEqual([[4, "capz", "--azuremachine-concurrency", "bad-value"]]);
-  expect(check(azure).unknown).toMatchObject([{flags: 1, line: 6}]);
-  const own = deployment(
-    "capi-operator-controller-manager",
-    "name: manager\n        args: [--leader-elect, --watch-configsecret]"
-  );
-  expect([named(own), check(own).unknown]).toEqual([
-    [],
-    [{name: "Deployment capi-operator-controller-manager", flags: 2, line: 9}]
-  ]);
-});
-
-test("checkText(a list) takes the component of its heading, or else the one that lists most of its flags", () => {
-  const list = "--kubeadmcontrolplane-concurrency=10\n--kube-api-qps=many\n";
-  expect(check(list).checked).toMatchObject([{component: "kcp", flags: 2, guessed: 2}]);
-  expect(named(`capi-controller-manager\n${list}`)).toEqual([
-    [2, "core", "--kubeadmcontrolplane-concurrency", "unknown"],
-    [3, "core", "--kube-api-qps", "bad-value"]
-  ]);
-  expect(check("--this\n--that\n")).toMatchObject({isEmpty: true, unknown: [{flags: 2, line: 1}]});
-});
-
-test("checkText(the configuration that Headroom writes) finds flags in it, and none of them wrong", () => {
-  for (const provider of ["nutanix", "aws", "metal3"] as const) {
-    const fleet = {clusters: 400, machines: 9_000, layout: "sharded", provider, syncPeriodMin: 30} as const;
-    const context = fleetContextFor(fleet, {capi: "v1.9"});
-    let flags = 0;
-    for (const {path, text, values} of everyFile(context)) {
-      const {findings, checked} = checkText(text, context.versions, tables);
-      expect([path, findings.filter(({problem}) => problem !== "not-listed")]).toEqual([path, []]);
-      flags += checked.reduce((sum, one) => sum + one.flags, 0);
-      const isSet = values.some(({name, isDefault}) => name.startsWith("--") && !isDefault);
-      if (isSet && /^(?:kubeadm|etcd|controllers|shards)\//.test(path))
-        expect([path, checked.length > 0]).toEqual([path, true]);
+  test("suggests the replacement for every entry in wrong-flags.csv", () => {
+    for (const {component, name, replacement, what} of tables.wrongFlags) {
+      const [finding] =
+        what === "flag"
+          ? checkFlags([{component, name, value: "", hasValue: false, line: 0, isGuess: false}], newest, tables)
+          : check(`system:serviceaccount:${name.replace("/", ":")}`).findings;
+      expect(finding, `${component} ${name}`).toMatchObject({replacement});
+      expect(finding?.message).toContain(replacement === "nothing" ? "Remove the flag" : replacement);
     }
-    expect(flags).toBeGreaterThan(50);
-  }
-});
+  });
 
-test("checkFlags(every row of wrong-flags.csv) names its replacement at the newest versions", () => {
-  for (const {component, name, replacement, what} of tables.wrongFlags) {
-    const [finding] =
-      what === "flag"
-        ? checkFlags([{component, name, value: "", hasValue: false, line: 0, isGuess: false}], newest, tables)
-        : check(`system:serviceaccount:${name.replace("/", ":")}`).findings;
-    expect(finding, `${component} ${name}`).toMatchObject({replacement});
-    expect(finding?.message).toContain(replacement === "nothing" ? "Remove the flag" : replacement);
-  }
-});
+  test("distinguishes unknown, too-new, removed, deprecated and unlisted flags", () => {
+    const problem = (text: string, versions = {}) => listFindings(text, versions).map((finding) => finding[3]);
+    expect(problem("core:\n- --kube-api-qps=100", {capi: "v1.4"})).toEqual(["too-new"]);
+    expect(problem("core:\n- --kube-api-qps=100", {capi: "v1.5"})).toEqual([]);
+    expect(problem("core:\n- --does-not-exist")).toEqual(["unknown"]);
+    expect(problem("etcd:\n- --enable-v2=true", {etcd: "v3.6"})).toEqual(["removed"]);
+    expect(problem("etcd:\n- --max-snapshots=5", {etcd: "v3.7"})).toEqual(["deprecated"]);
+    expect(problem("kube-apiserver:\n- --no-such-flag=x")).toEqual(["not-listed"]);
+    expect(problem("core:\n- --label-selector=a", {capi: "v0.4"})).toEqual(["wrong"]); // No version has this flag.
+  });
 
-test("checkFlags(version) tells unknown, new, removed, deprecated and unlisted flags apart", () => {
-  const problem = (text: string, versions = {}) => named(text, versions).map((one) => one[3]);
-  expect(problem("core:\n- --kube-api-qps=100", {capi: "v1.4"})).toEqual(["too-new"]);
-  expect(problem("core:\n- --kube-api-qps=100", {capi: "v1.5"})).toEqual([]);
-  expect(problem("core:\n- --does-not-exist")).toEqual(["unknown"]);
-  expect(problem("etcd:\n- --enable-v2=true", {etcd: "v3.6"})).toEqual(["removed"]);
-  expect(problem("etcd:\n- --max-snapshots=5", {etcd: "v3.7"})).toEqual(["deprecated"]);
-  expect(problem("kube-apiserver:\n- --no-such-flag=x")).toEqual(["not-listed"]);
-  expect(problem("core:\n- --label-selector=a", {capi: "v0.4"})).toEqual(["wrong"]); // at every version
-});
+  // Sources: apiserver v0.36.3, options/etcd.go. The other flags' version ranges come from their programs' source code.
+  test.each([
+    ["kube-apiserver --watch-cache-sizes=pods#1000,nodes#0", {}, ["ignored"], 0],
+    ["kube-apiserver --watch-cache-sizes=pods#0,nodes#0", {}, [], 0],
+    ["kube-apiserver --watch-cache-sizes=pods=1000", {}, ["bad-value"], 1],
+    ["kube-apiserver --default-watch-cache-size=500", {}, ["deprecated"], 0],
+    ["kube-apiserver --default-watch-cache-size=many", {}, ["bad-value"], 1],
+    ["kube-apiserver --target-ram-mb=4000", {kubernetes: "v1.23"}, ["ignored"], 0],
+    ["kube-apiserver --target-ram-mb=4000", {kubernetes: "v1.24"}, ["wrong"], 1],
+    ["cabpk:\n- --cluster-concurrency=5", {capi: "v1.12"}, ["deprecated"], 0],
+    ["cabpk:\n- --cluster-concurrency=5", {capi: "v1.13"}, ["wrong"], 1]
+  ])("counts %j with versions %j as an error only if startup would fail", (text, versions, problems, errorCount) => {
+    expect([listFindings(text, versions).map((finding) => finding[3]), check(text, versions).wrong]).toEqual([
+      problems,
+      errorCount
+    ]);
+  });
 
-// apiserver v0.36.3, options/etcd.go; the spans of the other flags in their programs' sources
-test.each([
-  ["kube-apiserver --watch-cache-sizes=pods#1000,nodes#0", {}, ["ignored"], 0],
-  ["kube-apiserver --watch-cache-sizes=pods#0,nodes#0", {}, [], 0],
-  ["kube-apiserver --watch-cache-sizes=pods=1000", {}, ["bad-value"], 1],
-  ["kube-apiserver --default-watch-cache-size=500", {}, ["deprecated"], 0],
-  ["kube-apiserver --default-watch-cache-size=many", {}, ["bad-value"], 1],
-  ["kube-apiserver --target-ram-mb=4000", {kubernetes: "v1.23"}, ["ignored"], 0],
-  ["kube-apiserver --target-ram-mb=4000", {kubernetes: "v1.24"}, ["wrong"], 1],
-  ["cabpk:\n- --cluster-concurrency=5", {capi: "v1.12"}, ["deprecated"], 0],
-  ["cabpk:\n- --cluster-concurrency=5", {capi: "v1.13"}, ["wrong"], 1]
-])("checkText(%j, %j) fails only where the program would not start", (text, versions, problems, wrong) => {
-  expect([named(text, versions).map((one) => one[3]), check(text, versions).wrong]).toEqual([problems, wrong]);
-});
+  test("validates a variable's default value and skips variables without one", () => {
+    const gates = (value: string) => check(`kube-apiserver --feature-gates=${value}`).findings.length;
+    const defaults = ['GATES:-"NodeSwap=true"', 'GATES:-""', "GATES", 'GATES:-"NoGate=true"'];
+    expect(defaults.map(variable).map(gates)).toEqual([0, 0, 0, 1]);
+    expect(gates(`NodeSwap=${variable("SWAP:=true")}`)).toBe(0);
+  });
 
-test("checkText(values that variables have unless they are set) checks those, and leaves the others open", () => {
-  const gates = (value: string) => check(`kube-apiserver --feature-gates=${value}`).findings.length;
-  const defaults = ['GATES:-"NodeSwap=true"', 'GATES:-""', "GATES", 'GATES:-"NoGate=true"'];
-  expect(defaults.map(variable).map(gates)).toEqual([0, 0, 0, 1]);
-  expect(gates(`NodeSwap=${variable("SWAP:=true")}`)).toBe(0);
-});
+  test("handles very long or malformed input without hanging or reporting errors", () => {
+    const spaces = " ".repeat(80_000);
+    const texts = [spaces, `kind:${spaces}ServiceAccount`, `- kind: ${spaces}\n  name: a`, `--a=${"<".repeat(80_000)}`];
+    const repeated = [
+      "'",
+      '"',
+      "$(",
+      "{{",
+      "${",
+      "[",
+      "--a ",
+      "--a=",
+      '--a="',
+      "- - ",
+      "a: ",
+      "--a\n",
+      "x:\n",
+      "{a: ",
+      "{a: [",
+      '{a: "',
+      "[{a: b},\n "
+    ];
+    for (const text of [...texts, ...repeated.map((piece) => piece.repeat(10_000))]) expect(check(text).wrong).toBe(0);
+    expect(check("__proto__:\n  args: [--a]\nconstructor:\n  extraArgs: [--b]\ntoString-arg: [c=1]\n").wrong).toBe(0);
+  });
 
-test("checkText(hostile text) takes time by its length alone", () => {
-  const blanks = " ".repeat(80_000);
-  const texts = [blanks, `kind:${blanks}ServiceAccount`, `- kind: ${blanks}\n  name: a`, `--a=${"<".repeat(80_000)}`];
-  const repeated = [
-    "'",
-    '"',
-    "$(",
-    "{{",
-    "${",
-    "[",
-    "--a ",
-    "--a=",
-    '--a="',
-    "- - ",
-    "a: ",
-    "--a\n",
-    "x:\n",
-    "{a: ",
-    "{a: [",
-    '{a: "',
-    "[{a: b},\n "
-  ];
-  for (const text of [...texts, ...repeated.map((piece) => piece.repeat(10_000))]) expect(check(text).wrong).toBe(0);
-  expect(check("__proto__:\n  args: [--a]\nconstructor:\n  extraArgs: [--b]\ntoString-arg: [c=1]\n").wrong).toBe(0);
-});
-
-test("checkText(a container of etcd's image) holds flags to the program of its command", () => {
-  const wrong = (command: string) =>
-    named(`containers:\n- image: registry.k8s.io/etcd:3.6.4-0\n  command: ${command}`).map(([, , name]) => name);
-  const forms = (program: string) => [
-    `[${program}, --endpoints=etcd:2379]`,
-    `\n  - ${program}\n  - --endpoints=etcd:2379`,
-    `["${program}"]\n  args: [--endpoints=etcd:2379]`,
-    `\n    - ${program}\n  args:\n    - --endpoints=etcd:2379`
-  ];
-  for (const tool of ["etcdctl", "/usr/local/bin/etcdutl"]) expect(forms(tool).flatMap(wrong)).toEqual([]);
-  for (const program of ["etcd", "/usr/local/bin/etcd", "/scripts/start.sh"])
-    expect(forms(program).flatMap(wrong)).toEqual(Array(4).fill("--endpoints"));
+  test("applies etcd's flags to the etcd server but not to etcdctl or etcdutl", () => {
+    const invalidFlags = (command: string) =>
+      listFindings(`containers:\n- image: registry.k8s.io/etcd:3.6.4-0\n  command: ${command}`).map(
+        ([, , name]) => name
+      );
+    const forms = (program: string) => [
+      `[${program}, --endpoints=etcd:2379]`,
+      `\n  - ${program}\n  - --endpoints=etcd:2379`,
+      `["${program}"]\n  args: [--endpoints=etcd:2379]`,
+      `\n    - ${program}\n  args:\n    - --endpoints=etcd:2379`
+    ];
+    for (const tool of ["etcdctl", "/usr/local/bin/etcdutl"]) expect(forms(tool).flatMap(invalidFlags)).toEqual([]);
+    for (const program of ["etcd", "/usr/local/bin/etcd", "/scripts/start.sh"])
+      expect(forms(program).flatMap(invalidFlags)).toEqual(Array(4).fill("--endpoints"));
+  });
 });

@@ -45,7 +45,7 @@ function createUsedFolder(wanted: readonly string[] = []) {
 }
 
 describe("cluster.sh", () => {
-  test("uses the size of a changed plan", () => {
+  test("uses the new cluster size after the plan changes", () => {
     const fleet = createUsedFolder();
     fleet.regenerate({machines: 150});
     expect(fleet.createCluster()).toContain("replicas: 7");
@@ -73,7 +73,7 @@ describe("cluster.sh", () => {
 });
 
 describe("create-clusters.sh", () => {
-  test("rebuilds the provider's template", () => {
+  test("rebuilds the provider's template after the plan changes", () => {
     const fleet = createUsedFolder(["scale-test"]);
     fleet.regenerate({machines: 150});
     fleet.run("scale-test/create-clusters.sh clusters/upstream/template-cluster.yaml v1.34.0");

@@ -1,7 +1,7 @@
 import {spawnSync} from "node:child_process";
 import {chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join, resolve} from "node:path";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {freePort, inWorkspace, startServer, type Workspace} from "../../../../../lab/processes.js";
 import {filesFor} from "../../../../../src/lib/operations/config/files.js";
@@ -9,8 +9,8 @@ import {managementObjects} from "../../../../../src/lib/operations/config/monito
 import {writeFiles} from "../../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../../fleet-context.js";
 
-/** Other machines are folders below $MACHINES, by their addresses. */
-const machines = {
+/** Fake remote commands. Each remote machine is a folder under $MACHINES, named for its address. */
+const remoteCommands = {
   scp: `machine=$MACHINES/\${3%%:*} to=\${3#*:}
 machine=\${machine/root@/}
 if [[ $to != /* ]]; then to=/root/$to; fi
@@ -31,13 +31,13 @@ interface Member {
   readonly peer: string;
 }
 
-/** Follows the first step of the README, with addresses of this machine. */
-async function followed({folder}: Workspace) {
+/** Runs the README's "Start etcd" commands with loopback addresses. */
+async function installMembers({folder}: Workspace) {
   const context = fleetContextFor({clusters: 900, basis: "guide", etcdMembers: 3, platform: "flux"}, {etcd: "v3.4"});
   writeFiles(join(folder, "config"), filesFor(context));
   const programs = join(folder, "programs");
   mkdirSync(programs);
-  for (const [name, text] of Object.entries(machines)) {
+  for (const [name, text] of Object.entries(remoteCommands)) {
     writeFileSync(join(programs, name), `#!/usr/bin/env bash\nset -euo pipefail\n${text}\n`);
     chmodSync(join(programs, name), 0o755);
   }
@@ -50,29 +50,29 @@ async function followed({folder}: Workspace) {
   );
   const readme = readFileSync(join(folder, "config/README.md"), "utf8");
   const [, commands = ""] = /## Start etcd[^#]*?\n```bash\n([^`]*)```/.exec(readme) ?? [];
-  const here = members.reduce(
+  const localCommands = members.reduce(
     (text, {peer}, index) => text.replace(`https://10.0.0.${index + 1}:2380`, peer),
     commands
   );
   const env = {PATH: `${programs}:${process.env.PATH}`, MACHINES: join(folder, "machines")};
   const cwd = join(folder, "config");
   mkdirSync(join(cwd, "certificates"));
-  writeFileSync(join(cwd, "certificates/ca.key"), ""); // of a run that broke off
-  const follow = () => {
-    const run = spawnSync("bash", ["-euo", "pipefail", "-c", here], {cwd, env, encoding: "utf8"});
+  writeFileSync(join(cwd, "certificates/ca.key"), ""); // This simulates a file left by an interrupted run.
+  const runInstall = () => {
+    const run = spawnSync("bash", ["-euo", "pipefail", "-c", localCommands], {cwd, env, encoding: "utf8"});
     expect(run.status, run.stderr).toBe(0);
   };
-  follow();
-  return {members, follow};
+  runInstall();
+  return {members, follow: runInstall};
 }
 
-/** Runs what systemd would, on ports that are free. */
+/** Starts the member's systemd unit command on free ports. */
 async function startUnit(workspace: Workspace, {address, folder, client, peer}: Member) {
   const unit = readFileSync(join(folder, "units/etcd.service"), "utf8");
   const variables = [...unit.matchAll(/"([A-Z_]+)=([^"]*)"/g)].map(([, name, value]) => [name, value]);
   const [program = "", ...flags] = /^ExecStart=(.*)$/m.exec(unit)?.[1]?.trim().split(" ") ?? [];
   const metrics = `http://${address}:${await freePort()}`;
-  const own = [
+  const addressFlags = [
     `--listen-client-urls=${client}`,
     `--advertise-client-urls=${client}`,
     `--listen-peer-urls=${peer}`,
@@ -80,86 +80,101 @@ async function startUnit(workspace: Workspace, {address, folder, client, peer}: 
     `--listen-metrics-urls=${metrics}`
   ];
   const env = Object.fromEntries(variables);
-  return startServer(workspace, program, [...flags, ...own], `${metrics}/health`, {env, name: `etcd-${address}`});
+  return startServer(workspace, program, [...flags, ...addressFlags], `${metrics}/health`, {
+    env,
+    name: `etcd-${address}`
+  });
 }
 
-test("README.md(etcd of its own): from empty machines to members that API servers and scripts reach, and nobody else", () =>
-  inWorkspace(3, async (workspace) => {
-    const {members, follow} = await followed(workspace);
-    const asked = () => members.map(({folder}) => readFileSync(join(folder, "units/etcd.service.log"), "utf8"));
-    const installed = "daemon-reload\nenable etcd\nrestart etcd\n";
-    expect(asked()).toEqual(members.map(() => installed));
-    follow(); // a second time leaves members up that run
-    const again = "daemon-reload\nenable etcd\n--quiet is-active etcd\n";
-    expect(asked()).toEqual(members.map(() => installed + again));
-    await Promise.all(members.map((member) => startUnit(workspace, member)));
+describe("external etcd setup", () => {
+  test("builds a working mutual-TLS cluster that can be backed up and defragmented", () =>
+    inWorkspace(3, async (workspace) => {
+      // Install the members as the README describes.
+      const {members, follow: runInstall} = await installMembers(workspace);
+      const readSystemctlLogs = () =>
+        members.map(({folder}) => readFileSync(join(folder, "units/etcd.service.log"), "utf8"));
+      const installed = "daemon-reload\nenable etcd\nrestart etcd\n";
+      expect(readSystemctlLogs()).toEqual(members.map(() => installed));
+      runInstall(); // A second run must not restart running members.
+      const again = "daemon-reload\nenable etcd\n--quiet is-active etcd\n";
+      expect(readSystemctlLogs()).toEqual(members.map(() => installed + again));
+      await Promise.all(members.map((member) => startUnit(workspace, member)));
 
-    const [first, , last] = members as [Member, Member, Member];
-    const config = join(workspace.folder, "config");
-    const {external} = parse(readFileSync(join(config, "kubeadm/external-etcd.yaml"), "utf8")).etcd;
-    const ofNode = (file: string) => join(workspace.folder, "machines/NODE", file);
-    const etcdctl = ({client}: Member, ...args: string[]) =>
-      spawnSync("etcdctl", [`--endpoints=${client}`, `--cacert=${ofNode(external.caFile)}`, ...args], {
-        encoding: "utf8",
-        env: {PATH: process.env.PATH, ETCDCTL_API: "3"}
+      // The API server's certificate can write and read. A client without a certificate is rejected.
+      const [first, , last] = members as [Member, Member, Member];
+      const config = join(workspace.folder, "config");
+      const {external} = parse(readFileSync(join(config, "kubeadm/external-etcd.yaml"), "utf8")).etcd;
+      const nodePath = (file: string) => join(workspace.folder, "machines/NODE", file);
+      const etcdctl = ({client}: Member, ...args: string[]) =>
+        spawnSync("etcdctl", [`--endpoints=${client}`, `--cacert=${nodePath(external.caFile)}`, ...args], {
+          encoding: "utf8",
+          env: {PATH: process.env.PATH, ETCDCTL_API: "3"}
+        });
+      const asApiServer = [`--cert=${nodePath(external.certFile)}`, `--key=${nodePath(external.keyFile)}`];
+      const {status, stderr} = etcdctl(first, ...asApiServer, "put", "capacity", "secured");
+      expect(status, stderr).toBe(0);
+      expect(etcdctl(last, ...asApiServer, "get", "capacity", "--print-value-only").stdout.trim()).toBe("secured");
+      expect(etcdctl(first, "--command-timeout=2s", "get", "capacity").status).not.toBe(0);
+
+      // The maintenance and snapshot scripts work on a member.
+      const onMember = (script: string, env: Readonly<Record<string, string>>) =>
+        spawnSync("bash", [join(config, script)], {
+          encoding: "utf8",
+          env: {PATH: process.env.PATH, CERTIFICATES: join(first.folder, "etc/kubernetes/pki/etcd"), ...env}
+        });
+      const dryRun = onMember("etcd/maintain.sh", {
+        DRY_RUN: "1",
+        ENDPOINTS: members.map(({client}) => client).join(",")
       });
-    const asApiServer = [`--cert=${ofNode(external.certFile)}`, `--key=${ofNode(external.keyFile)}`];
-    const {status, stderr} = etcdctl(first, ...asApiServer, "put", "capacity", "secured");
-    expect(status, stderr).toBe(0);
-    expect(etcdctl(last, ...asApiServer, "get", "capacity", "--print-value-only").stdout.trim()).toBe("secured");
-    expect(etcdctl(first, "--command-timeout=2s", "get", "capacity").status).not.toBe(0);
-
-    const onMember = (script: string, env: Readonly<Record<string, string>>) =>
-      spawnSync("bash", [join(config, script)], {
-        encoding: "utf8",
-        env: {PATH: process.env.PATH, CERTIFICATES: join(first.folder, "etc/kubernetes/pki/etcd"), ...env}
+      expect(dryRun.stdout, dryRun.stderr).toContain("no alarms");
+      const FOLDER = join(first.folder, "backups");
+      expect(onMember("backup/snapshot.sh", {ENDPOINT: first.client, FOLDER, UPLOAD: "true"})).toMatchObject({
+        status: 0
       });
-    const looked = onMember("etcd/maintain.sh", {DRY_RUN: "1", ENDPOINTS: members.map(({client}) => client).join(",")});
-    expect(looked.stdout, looked.stderr).toContain("no alarms");
-    const FOLDER = join(first.folder, "backups");
-    expect(onMember("backup/snapshot.sh", {ENDPOINT: first.client, FOLDER, UPLOAD: "true"})).toMatchObject({status: 0});
-    expect(readdirSync(FOLDER)).toHaveLength(2);
+      expect(readdirSync(FOLDER)).toHaveLength(2);
 
-    // the CronJob of an etcd on the control plane, whose certificates have the same names
-    const job = parseAllDocuments(managementObjects(fleetContextFor({clusters: 8})).text)
-      .map((one) => one.toJS())
-      .find(({kind}) => kind === "CronJob").spec.jobTemplate.spec.template.spec;
-    const here = (text: string) =>
-      text
-        .replace("/etc/kubernetes", join(first.folder, "etc/kubernetes"))
-        .replace("https://127.0.0.1:2379", first.client)
-        .replace("/snapshot/", `${FOLDER}/`);
-    const [{command, env: variables}] = job.initContainers;
-    const ofJob = Object.fromEntries(
-      variables.map(({name, value}: {name: string; value: string}) => [name, here(value)])
-    );
-    const saved = spawnSync("etcdctl", command.slice(1).map(here), {env: {PATH: process.env.PATH, ...ofJob}});
-    expect(saved.status, String(saved.stderr)).toBe(0);
-    const rclone = 'rclone() { [ "$1" = copyto ] && cp "$2" "$3"; }; ';
-    spawnSync("sh", ["-c", rclone + here(job.containers[0].command[2])], {
-      env: {PATH: process.env.PATH, TARGET: config}
-    });
-    const copies = readdirSync(config).filter((name) => /^etcd-\d{8}T\d{6}Z\.db$/.test(name));
-    expect(copies.map((name) => readFileSync(join(config, name)).includes("secured"))).toEqual([true]);
+      // The snapshot CronJob for stacked etcd also works, because its certificates have the same names.
+      const job = parseAllDocuments(managementObjects(fleetContextFor({clusters: 8})).text)
+        .map((document) => document.toJS())
+        .find(({kind}) => kind === "CronJob").spec.jobTemplate.spec.template.spec;
+      const localize = (text: string) =>
+        text
+          .replace("/etc/kubernetes", join(first.folder, "etc/kubernetes"))
+          .replace("https://127.0.0.1:2379", first.client)
+          .replace("/snapshot/", `${FOLDER}/`);
+      const [{command, env: variables}] = job.initContainers;
+      const jobEnv = Object.fromEntries(
+        variables.map(({name, value}: {name: string; value: string}) => [name, localize(value)])
+      );
+      const saved = spawnSync("etcdctl", command.slice(1).map(localize), {env: {PATH: process.env.PATH, ...jobEnv}});
+      expect(saved.status, String(saved.stderr)).toBe(0);
+      const rclone = 'rclone() { [ "$1" = copyto ] && cp "$2" "$3"; }; ';
+      spawnSync("sh", ["-c", rclone + localize(job.containers[0].command[2])], {
+        env: {PATH: process.env.PATH, TARGET: config}
+      });
+      const copies = readdirSync(config).filter((name) => /^etcd-\d{8}T\d{6}Z\.db$/.test(name));
+      expect(copies.map((name) => readFileSync(join(config, name)).includes("secured"))).toEqual([true]);
 
-    const {stdout, stderr: said} = spawnSync("sh", [resolve("data/scripts/etcd/defragment.sh")], {
-      encoding: "utf8",
-      env: {PATH: `${fakePods(workspace)}:${process.env.PATH}`, ROOT: first.folder, CLIENT: first.client}
-    });
-    const statuses = members.map(
-      (member) => JSON.parse(etcdctl(member, ...asApiServer, "endpoint", "status", "-w=json").stdout)[0]
-    );
-    const leader = statuses.find(({Status: {header, leader}}) => header.member_id === leader)?.Endpoint;
-    const defragmented = Array.from(
-      stdout.matchAll(/Finished defragmenting etcd member\[(.*)\]/g),
-      ([, member]) => member
-    );
-    expect([...defragmented].sort(), said).toEqual(members.map(({client}) => client).sort());
-    expect(defragmented.at(-1)).toBe(leader);
-    expect(stdout).toMatch(/^compacted revision \d+$/m);
-  }));
+      // The defragmentation script handles every member, with the leader last.
+      const {stdout, stderr: defragmentErrors} = spawnSync("sh", [resolve("data/scripts/etcd/defragment.sh")], {
+        encoding: "utf8",
+        env: {PATH: `${fakePods(workspace)}:${process.env.PATH}`, ROOT: first.folder, CLIENT: first.client}
+      });
+      const statuses = members.map(
+        (member) => JSON.parse(etcdctl(member, ...asApiServer, "endpoint", "status", "-w=json").stdout)[0]
+      );
+      const leader = statuses.find(({Status: {header, leader}}) => header.member_id === leader)?.Endpoint;
+      const defragmented = Array.from(
+        stdout.matchAll(/Finished defragmenting etcd member\[(.*)\]/g),
+        ([, member]) => member
+      );
+      expect([...defragmented].sort(), defragmentErrors).toEqual(members.map(({client}) => client).sort());
+      expect(defragmented.at(-1)).toBe(leader);
+      expect(stdout).toMatch(/^compacted revision \d+$/m);
+    }));
+});
 
-/** A kubectl that runs etcdctl here with the certificates of a member, and pauses that take no time. */
+/** Creates a fake kubectl that runs etcdctl locally with a member's certificates, and a sleep that returns at once. */
 function fakePods({folder}: Workspace): string {
   const programs = join(folder, "pods");
   mkdirSync(programs);

@@ -1,7 +1,7 @@
 import {spawnSync} from "node:child_process";
 import {writeFileSync} from "node:fs";
 import {join} from "node:path";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {stringify} from "yaml";
 import {dashboardFile, panelQuery} from "../../../../../src/lib/operations/config/monitoring/dashboard.js";
 import {addMatcher} from "../../../../../src/lib/text/promql.js";
@@ -9,42 +9,44 @@ import {everyCase, fleetContextFor} from "../../../../fleet-context.js";
 import {operations} from "../../../../library.js";
 import {folderOfTest} from "../../../../temporary.js";
 
-test("dashboardFile(plan) has the guide's eight panels, in schema 39, with the data source as a variable", () => {
-  const {text} = dashboardFile(fleetContextFor({clusters: 300}));
-  const dashboard = JSON.parse(text);
-  expect(dashboard.schemaVersion).toBe(39);
-  expect(dashboard.panels).toHaveLength(8);
-  const uids = [...text.matchAll(/"uid": "([^"]*)"/g)].map(([, uid]) => uid);
-  expect(new Set(uids)).toEqual(new Set(["$datasource", "headroom-cluster-api"]));
-  expect(dashboard.templating.list.map(({name}: {name: string}) => name)).toEqual(["datasource", "cluster"]);
-});
+describe("Grafana dashboard", () => {
+  test("has eight panels in schema 39, with a data source variable", () => {
+    const {text} = dashboardFile(fleetContextFor({clusters: 300}));
+    const dashboard = JSON.parse(text);
+    expect(dashboard.schemaVersion).toBe(39);
+    expect(dashboard.panels).toHaveLength(8);
+    const uids = [...text.matchAll(/"uid": "([^"]*)"/g)].map(([, uid]) => uid);
+    expect(new Set(uids)).toEqual(new Set(["$datasource", "headroom-cluster-api"]));
+    expect(dashboard.templating.list.map(({name}: {name: string}) => name)).toEqual(["datasource", "cluster"]);
+  });
 
-test("dashboardFile(every case) is JSON, and its red lines are numbers of the plan", () => {
-  for (const {context} of everyCase()) {
-    const {text, values} = dashboardFile(context);
-    expect(() => JSON.parse(text)).not.toThrow();
-    expect(values).toHaveLength(3);
-    for (const {value} of values) expect(Number(value)).toBeGreaterThan(0);
-  }
-});
+  test("is valid JSON with three positive thresholds for every plan", () => {
+    for (const {context} of everyCase()) {
+      const {text, values} = dashboardFile(context);
+      expect(() => JSON.parse(text)).not.toThrow();
+      expect(values).toHaveLength(3);
+      for (const {value} of values) expect(Number(value)).toBeGreaterThan(0);
+    }
+  });
 
-test("panelQuery(every panel and every query of operations) parses, by promtool, for one management cluster", () => {
-  const folder = folderOfTest();
-  const context = fleetContextFor({clusters: 300});
-  const queries = [
-    ...context.tables.panels.map((panel) => panelQuery(panel, context)),
-    ...operations.queries.map(({expr}) => addMatcher(expr, 'management_cluster=~"mc1"'))
-  ];
-  const rules = queries.map((expr, index) => ({record: `panel:${index}`, expr: expr.replaceAll("$cluster", "mc1")}));
-  const file = join(folder, "panels.yaml");
-  writeFileSync(file, stringify({groups: [{name: "panels", rules}]}));
-  const {status, stdout, stderr} = spawnSync("promtool", ["check", "rules", file], {encoding: "utf8"});
-  expect(status, `${stdout}${stderr}`).toBe(0);
-});
+  test("has queries that promtool parses when filtered to one management cluster", () => {
+    const folder = folderOfTest();
+    const context = fleetContextFor({clusters: 300});
+    const queries = [
+      ...context.tables.panels.map((panel) => panelQuery(panel, context)),
+      ...operations.queries.map(({expr}) => addMatcher(expr, 'management_cluster=~"mc1"'))
+    ];
+    const rules = queries.map((expr, index) => ({record: `panel:${index}`, expr: expr.replaceAll("$cluster", "mc1")}));
+    const file = join(folder, "panels.yaml");
+    writeFileSync(file, stringify({groups: [{name: "panels", rules}]}));
+    const {status, stdout, stderr} = spawnSync("promtool", ["check", "rules", file], {encoding: "utf8"});
+    expect(status, `${stdout}${stderr}`).toBe(0);
+  });
 
-test("panelQuery(scraped every five minutes) has windows of four samples", () => {
-  const {text} = dashboardFile(fleetContextFor({clusters: 300, scrapeSeconds: 300}));
-  const windows = [...text.matchAll(/\[(\w+)\]/g)].map(([, window]) => window);
-  expect(windows.length).toBeGreaterThan(2);
-  expect(new Set(windows)).toEqual(new Set(["20m"]));
+  test("uses 20-minute windows for a 5-minute scrape interval", () => {
+    const {text} = dashboardFile(fleetContextFor({clusters: 300, scrapeSeconds: 300}));
+    const windows = [...text.matchAll(/\[(\w+)\]/g)].map(([, window]) => window);
+    expect(windows.length).toBeGreaterThan(2);
+    expect(new Set(windows)).toEqual(new Set(["20m"]));
+  });
 });

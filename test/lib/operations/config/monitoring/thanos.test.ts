@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {flagOf, isDeprecated, NEWEST_THANOS} from "../../../../../src/lib/operations/config/flags.js";
 import {prometheusFiles, workloadMetricsFiles} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
@@ -8,92 +8,98 @@ import {fleetContextFor} from "../../../../fleet-context.js";
 
 const components = ["thanos-sidecar", "thanos-query", "thanos-store", "thanos-compact"] as const;
 
-test("thanosSettings(v0.28 to the newest) takes no flag that the catalogue lacks or calls deprecated", () => {
-  expect(tables.configVersions.filter(({component}) => component === "thanos").at(-1)?.version).toBe(NEWEST_THANOS);
-  for (const thanos of ["v0.28", "v0.37", "v0.38", NEWEST_THANOS])
-    for (const component of components)
-      for (const {name} of thanosSettings(component, fleetContextFor({clusters: 300}, {thanos}))) {
-        const flag = flagOf(tables, component, name, thanos);
-        expect(flag, `${component} ${name}`).toBeDefined();
-        expect(flag && isDeprecated(flag, thanos), `${component} ${thanos} ${name}`).toBe(false);
-      }
-});
-
-test("thanosSettings(compact) keeps the resolutions of the scenario, and says what cannot be kept", () => {
-  const flags = (scenario: Parameters<typeof fleetContextFor>[0]) =>
-    Object.fromEntries(
-      thanosSettings("thanos-compact", fleetContextFor({clusters: 300, ...scenario})).map(({name, value, why}) => [
-        name,
-        `${value}: ${why}`
-      ])
-    );
-  expect(flags({objectRetentionDays: 90})).toMatchObject({
-    "--retention.resolution-raw": "90d: Matches the plan's object storage retention",
-    "--retention.resolution-5m": expect.stringContaining("90d"),
-    "--retention.resolution-1h": expect.stringContaining("90d")
+describe("Thanos configuration", () => {
+  test("uses no unknown or deprecated flags from v0.28 to the newest version", () => {
+    expect(tables.configVersions.filter(({component}) => component === "thanos").at(-1)?.version).toBe(NEWEST_THANOS);
+    for (const thanos of ["v0.28", "v0.37", "v0.38", NEWEST_THANOS])
+      for (const component of components)
+        for (const {name} of thanosSettings(component, fleetContextFor({clusters: 300}, {thanos}))) {
+          const flag = flagOf(tables, component, name, thanos);
+          expect(flag, `${component} ${name}`).toBeDefined();
+          expect(flag && isDeprecated(flag, thanos), `${component} ${thanos} ${name}`).toBe(false);
+        }
   });
-  expect(flags({resolutions: 1})).toHaveProperty(["--downsampling.disable"]);
-  expect(flags({resolutions: 1})).not.toHaveProperty(["--retention.resolution-5m"]);
-  expect(flags({resolutions: 2})["--retention.resolution-1h"]).toContain("cannot be disabled separately");
-});
 
-test("thanosTree(regional) lets Thanos Query in from another cluster: an address, and certificates of one authority", () => {
-  const context = fleetContextFor({clusters: 1_800, machines: 45_000, centraliseMetrics: true});
-  const files = [...prometheusFiles(context), ...thanosTree(context)];
-  const documents = (path: string) =>
-    parseAllDocuments(files.find((file) => file.path === path)?.text ?? "").map((document) => document.toJS());
-  const [issuer, shown] = documents("thanos/certificate.yaml");
-  const [query] = documents("thanos/query.yaml");
-  const secretsOf = (volumes: readonly {secret?: {secretName: string}}[]) =>
-    volumes.map(({secret}) => secret?.secretName);
-  expect(secretsOf(query.spec.template.spec.volumes)).toContain(shown.spec.secretName);
-  const {endpoints} = parse(documents("thanos/endpoints.yaml")[0].data["endpoints.yaml"]);
-  const names = endpoints.flatMap(
-    (one: {client_config?: {server_name: string}}) => one.client_config?.server_name ?? []
-  );
-  const sidecars = files.filter(({path}) => path.endsWith("/thanos-sidecar.yaml"));
-  for (const {path} of sidecars) {
-    const [own, certificate] = documents(path);
-    expect(own).toEqual(issuer);
-    expect(names).toContain(certificate.spec.dnsNames[0]);
-    const [{spec}] = documents(path.replace("thanos-sidecar", "prometheus"));
-    expect(secretsOf(spec.volumes)).toEqual([certificate.spec.secretName]);
-    const [{mountPath}] = spec.thanos.volumeMounts;
-    expect(spec.thanos.grpcServerTlsConfig).toEqual({
-      certFile: `${mountPath}/tls.crt`,
-      keyFile: `${mountPath}/tls.key`,
-      caFile: `${mountPath}/ca.crt`
+  test("sets compactor retention and downsampling from the scenario", () => {
+    const flags = (scenario: Parameters<typeof fleetContextFor>[0]) =>
+      Object.fromEntries(
+        thanosSettings("thanos-compact", fleetContextFor({clusters: 300, ...scenario})).map(({name, value, why}) => [
+          name,
+          `${value}: ${why}`
+        ])
+      );
+    expect(flags({objectRetentionDays: 90})).toMatchObject({
+      "--retention.resolution-raw": "90d: Matches the plan's object storage retention",
+      "--retention.resolution-5m": expect.stringContaining("90d"),
+      "--retention.resolution-1h": expect.stringContaining("90d")
     });
-  }
-});
-
-test("thanosTree(large) asks every part of a Prometheus that is split, of which each node of the bill has two", () => {
-  const fleet = {clusters: 1_800, machines: 45_000, centraliseMetrics: true, metricsFilter: "all"} as const;
-  const context = fleetContextFor(fleet);
-  const files = [...thanosTree(context), ...prometheusFiles(context), ...workloadMetricsFiles(context)];
-  const textOf = (end: string) => files.find(({path}) => path.endsWith(end))?.text ?? "";
-  const [{spec}] = parseAllDocuments(textOf("/prometheus.yaml")).map((document) => document.toJS());
-  const nodes = context.plan.bill.find(({role}) => role === "observability")?.nodes.plan;
-  expect(spec.shards).toBeGreaterThan(1);
-  expect(spec.shards).toBe(nodes);
-  const pods = [...textOf("/thanos-sidecar.yaml").matchAll(/pod-name: ([\w-]+)/g)].map(([, pod]) => pod);
-  expect(pods).toHaveLength(2 * (nodes ?? 0));
-  expect(pods).toContain("prometheus-management-shard-1-0");
-  expect(textOf("/remote-write.yaml")).toContain("% -shard-1;");
-});
-
-test("thanosTree(as many stores as the plan orders) puts each part of the blocks into two of them, and asks them all", () => {
-  const context = fleetContextFor({clusters: 300, machines: 7_500, centraliseMetrics: true, metricsFilter: "all"});
-  const texts = new Map(thanosTree(context).map(({path, text}) => [path, text]));
-  const [set, , shares, service] = parseAllDocuments(texts.get("thanos/store.yaml") ?? "").map((one) => one.toJS());
-  const stores = context.plan.bill.find(({role}) => role === "thanos-store")?.instances ?? 0;
-  expect(stores).toBeGreaterThan(2);
-  expect(set.spec.replicas).toBe(stores);
-  const kept = Object.values<string>(shares.data).flatMap((text) => {
-    const [{modulus}, {regex}] = parse(text);
-    expect(modulus).toBe(stores);
-    return regex.split("|").map(Number);
+    expect(flags({resolutions: 1})).toHaveProperty(["--downsampling.disable"]);
+    expect(flags({resolutions: 1})).not.toHaveProperty(["--retention.resolution-5m"]);
+    expect(flags({resolutions: 2})["--retention.resolution-1h"]).toContain("cannot be disabled separately");
   });
-  expect(kept.sort((a, b) => a - b)).toEqual(Array.from({length: 2 * stores}, (_, index) => Math.floor(index / 2)));
-  expect(texts.get("thanos/endpoints.yaml")).toContain(`dns+${service.metadata.name}.monitoring.svc:10901`);
+
+  test("connects Query to remote sidecars with certificates from one issuer", () => {
+    const context = fleetContextFor({clusters: 1_800, machines: 45_000, centraliseMetrics: true});
+    const files = [...prometheusFiles(context), ...thanosTree(context)];
+    const documents = (path: string) =>
+      parseAllDocuments(files.find((file) => file.path === path)?.text ?? "").map((document) => document.toJS());
+    const [issuer, queryCertificate] = documents("thanos/certificate.yaml");
+    const [query] = documents("thanos/query.yaml");
+    const secretNames = (volumes: readonly {secret?: {secretName: string}}[]) =>
+      volumes.map(({secret}) => secret?.secretName);
+    expect(secretNames(query.spec.template.spec.volumes)).toContain(queryCertificate.spec.secretName);
+    const {endpoints} = parse(documents("thanos/endpoints.yaml")[0].data["endpoints.yaml"]);
+    const names = endpoints.flatMap(
+      (endpoint: {client_config?: {server_name: string}}) => endpoint.client_config?.server_name ?? []
+    );
+    const sidecars = files.filter(({path}) => path.endsWith("/thanos-sidecar.yaml"));
+    for (const {path} of sidecars) {
+      const [sidecarIssuer, certificate] = documents(path);
+      expect(sidecarIssuer).toEqual(issuer);
+      expect(names).toContain(certificate.spec.dnsNames[0]);
+      const [{spec}] = documents(path.replace("thanos-sidecar", "prometheus"));
+      expect(secretNames(spec.volumes)).toEqual([certificate.spec.secretName]);
+      const [{mountPath}] = spec.thanos.volumeMounts;
+      expect(spec.thanos.grpcServerTlsConfig).toEqual({
+        certFile: `${mountPath}/tls.crt`,
+        keyFile: `${mountPath}/tls.key`,
+        caFile: `${mountPath}/ca.crt`
+      });
+    }
+  });
+
+  test("exposes both replicas of every Prometheus shard to Query", () => {
+    const fleet = {clusters: 1_800, machines: 45_000, centraliseMetrics: true, metricsFilter: "all"} as const;
+    const context = fleetContextFor(fleet);
+    const files = [...thanosTree(context), ...prometheusFiles(context), ...workloadMetricsFiles(context)];
+    const textOf = (end: string) => files.find(({path}) => path.endsWith(end))?.text ?? "";
+    const [{spec}] = parseAllDocuments(textOf("/prometheus.yaml")).map((document) => document.toJS());
+    const nodes = context.plan.bill.find(({role}) => role === "observability")?.nodes.plan;
+    expect(spec.shards).toBeGreaterThan(1);
+    expect(spec.shards).toBe(nodes);
+    const pods = [...textOf("/thanos-sidecar.yaml").matchAll(/pod-name: ([\w-]+)/g)].map(([, pod]) => pod);
+    expect(pods).toHaveLength(2 * (nodes ?? 0));
+    expect(pods).toContain("prometheus-management-shard-1-0");
+    expect(textOf("/remote-write.yaml")).toContain("% -shard-1;");
+  });
+
+  test("assigns each block shard to two store gateways and queries them all", () => {
+    const context = fleetContextFor({clusters: 300, machines: 7_500, centraliseMetrics: true, metricsFilter: "all"});
+    const texts = new Map(thanosTree(context).map(({path, text}) => [path, text]));
+    const [set, , shares, service] = parseAllDocuments(texts.get("thanos/store.yaml") ?? "").map((document) =>
+      document.toJS()
+    );
+    const stores = context.plan.bill.find(({role}) => role === "thanos-store")?.instances ?? 0;
+    expect(stores).toBeGreaterThan(2);
+    expect(set.spec.replicas).toBe(stores);
+    const assignedShards = Object.values<string>(shares.data).flatMap((text) => {
+      const [{modulus}, {regex}] = parse(text);
+      expect(modulus).toBe(stores);
+      return regex.split("|").map(Number);
+    });
+    expect(assignedShards.sort((a, b) => a - b)).toEqual(
+      Array.from({length: 2 * stores}, (_, index) => Math.floor(index / 2))
+    );
+    expect(texts.get("thanos/endpoints.yaml")).toContain(`dns+${service.metadata.name}.monitoring.svc:10901`);
+  });
 });

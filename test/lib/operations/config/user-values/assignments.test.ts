@@ -2,7 +2,7 @@
 import {describe, expect, test} from "vitest";
 import {findValue, parseAssignments} from "../../../../../src/lib/operations/config/user-values/assignments.js";
 
-describe("parseAssignments", () => {
+describe("shell assignment parsing", () => {
   test.each([
     ["A=x", "x", true],
     ['export A="${A:-x y}" # comment', "x y", true],
@@ -10,14 +10,14 @@ describe("parseAssignments", () => {
     ["  A='x $y'", "x $y", true],
     ['A="first\nB=second"', "first\nB=second", true],
     ['A="$HOME/x"', "$HOME/x", false]
-  ])("reads %j", (statement, value, isLiteral) => {
+  ])("parses the name and value of %j", (statement, value, isLiteral) => {
     const [assignment, ...others] = parseAssignments(`# B=comment\n${statement}\nlowercase=x\n`);
     expect(assignment).toMatchObject({name: "A", value, isLiteral, statement, previousLine: "# B=comment"});
     expect(others).toEqual([]);
   });
 });
 
-describe("findValue", () => {
+describe("shell variable lookup", () => {
   test("returns the last value, and ignores an empty export after it", () => {
     expect(findValue(parseAssignments('A=1\nA=2\nexport A="${A:-}"\n'), "A")?.value).toBe("2");
   });

@@ -111,7 +111,7 @@ describe("values.sh", () => {
     }
   });
 
-  test("gives manifests their addresses", async () => {
+  test("supplies the addresses in generated manifests", async () => {
     const fleet = await createFolder(FULL);
     fleet.append("values.sh", `GIT_REPOSITORY_URL=${REPOSITORY}`);
     fleet.append("values.sh", 'ETCD_ENDPOINTS="https://a:2379 https://b:2379 https://c:2379"');
@@ -138,7 +138,7 @@ describe("values.sh", () => {
   test.each([
     ["fleet", "is not a valid address"],
     ['"https://$HOST/fleet.git"', "must be literal text"]
-  ])("is refused with the repository %s, before any file changes", async (value, problem) => {
+  ])("is rejected before any file changes if the repository URL is %s", async (value, problem) => {
     const fleet = await createFolder(SMALL);
     fleet.append("values.sh", `GIT_REPOSITORY_URL=${value}`);
     const before = readFolder(fleet.folder);
@@ -197,7 +197,7 @@ describe("a folder without values.sh", () => {
 });
 
 describe("edits to generated files", () => {
-  test("keep a variable or address that values.sh does not set", async () => {
+  test("are preserved for a variable or address that values.sh does not set", async () => {
     const fleet = await createFolder(SMALL);
     fleet.edit("variables.sh", "{AWS_REGION:-}", "{AWS_REGION:-eu-north-1}");
     fleet.edit("argo-cd.yaml", "https://git.example.com/fleet.git", REPOSITORY);
@@ -209,7 +209,7 @@ describe("edits to generated files", () => {
     expect(fleet.read("argo-cd.yaml")).toContain(REPOSITORY);
   });
 
-  test("do not include a default of another version", async () => {
+  test("are not inferred from an outdated default version", async () => {
     const fleet = await createFolder(SMALL);
     const [current = ""] = fleet.load(["CALICO_VERSION"]);
     fleet.edit("variables.sh", current, "v3.0.0");
@@ -219,7 +219,7 @@ describe("edits to generated files", () => {
     expect(fleet.load(["CALICO_VERSION"])).toEqual([current]);
   });
 
-  test("keep the files that users complete in place", async () => {
+  test("are preserved in the files that users are meant to complete", async () => {
     const plan = `${FULL} --with gitops,templates`;
     const fleet = await createFolder(plan);
     expect(await fleet.diff(plan)).not.toContain("[file-kept]");
@@ -234,7 +234,7 @@ describe("edits to generated files", () => {
     expect(readFolder(fleet.folder)).toEqual(before);
   });
 
-  test("are otherwise saved in a backup that Git ignores", async () => {
+  test("are saved to a Git-ignored backup before --force overwrites them", async () => {
     const fleet = await createFolder(SMALL);
     await fleet.force(SMALL);
     expect(existsSync(fleet.path(".headroom-backups"))).toBe(false);
