@@ -1,3 +1,5 @@
+// Describes how a running management cluster differs from the baseline plan that it was deployed from.
+
 import type {Catalog} from "../catalog/tables.js";
 import {measurableFigures} from "../catalog/vocabulary.js";
 import {numberOf} from "../engine/value.js";
@@ -15,35 +17,44 @@ import type {VerifyTables} from "./health-check/tables.js";
 import {ruleOf} from "./pace.js";
 
 /**
- * Where a running cluster is not what its plan says, a sentence each with the likely cause. Its figures are held against the
- * model for the fleet that is there, so that a fleet of another size is no cause of those.
+ * Returns one sentence, with the likely cause, for each difference between a snapshot and its baseline plan. Resource
+ * usage is compared with the model for the actual fleet, so that a change in fleet size does not count twice.
  */
-export function differences(own: OwnCluster, madeBy: Plan, catalog: Catalog, tables: VerifyTables): string[] {
-  const {measured: factors = {}, ownNodes = {}, ...found} = scenarioOf(own, tables.queries, catalog);
-  const told = (holds: unknown, id: string, words: MessageParams) =>
-    holds ? formatMessage(tables, `differs/${id}`, words) : [];
-  const {id = "", clusters = 0, machines = 0} = largestClusterDemand(madeBy) ?? {};
-  const {clusters: there = 0, machines: machinesThere = Number.NaN} = found;
-  const offPlan = (name: string, is: number, planned: number) => {
-    const words = {is: toThreeDigits(is), planned: toThreeDigits(planned), isMore: is > planned};
-    return told(Math.abs(is / planned - 1) > ruleOf(tables, "off-plan") / 100, name, words);
+export function differences(snapshot: OwnCluster, baseline: Plan, catalog: Catalog, tables: VerifyTables): string[] {
+  const {measured: factors = {}, ownNodes = {}, ...detected} = scenarioOf(snapshot, tables.queries, catalog);
+  const describeIf = (condition: unknown, id: string, params: MessageParams) =>
+    condition ? formatMessage(tables, `differs/${id}`, params) : [];
+
+  const {id = "", clusters = 0, machines = 0} = largestClusterDemand(baseline) ?? {};
+  const {clusters: actualClusters = 0, machines: actualMachines = Number.NaN} = detected;
+  const describeDeviation = (name: string, actual: number, planned: number) => {
+    const params = {is: toThreeDigits(actual), planned: toThreeDigits(planned), isMore: actual > planned};
+    return describeIf(Math.abs(actual / planned - 1) > ruleOf(tables, "off-plan") / 100, name, params);
   };
-  const fleet = [offPlan("clusters", there, clusters), offPlan("machines", machinesThere / there, machines / clusters)];
-  const chosen = {...madeBy.scenario, platform: madeBy.platform?.id ?? madeBy.scenario.platform};
+  const fleet = [
+    describeDeviation("clusters", actualClusters, clusters),
+    describeDeviation("machines", actualMachines / actualClusters, machines / clusters)
+  ];
+
+  const baselineScenario = {...baseline.scenario, platform: baseline.platform?.id ?? baseline.scenario.platform};
   const software = (["provider", "platform", "capiVersion", "providerVersion"] as const).map((key) => {
-    const isOpen =
-      ["auto", "newest"].includes(chosen[key]) || (key === "providerVersion" && found.provider !== chosen.provider);
-    const words = found[key] && {is: shownValue(key, found), planned: shownValue(key, chosen)};
-    return told(words && found[key] !== chosen[key] && !isOpen, key, {...words});
+    const isUnspecified =
+      ["auto", "newest"].includes(baselineScenario[key]) ||
+      (key === "providerVersion" && detected.provider !== baselineScenario.provider);
+    const params = detected[key] && {is: shownValue(key, detected), planned: shownValue(key, baselineScenario)};
+    return describeIf(params && detected[key] !== baselineScenario[key] && !isUnspecified, key, {...params});
   });
-  const bought = plannedNodes(madeBy, id).flatMap(({role, nodes, vcpu, memoryGiB}) => {
+
+  const baselineNodes = plannedNodes(baseline, id).flatMap(({role, nodes, vcpu, memoryGiB}) => {
     const size = {nodes: numberOf(nodes.plan), vcpu: numberOf(vcpu.plan), memoryGiB: numberOf(memoryGiB.plan)};
-    const isSeen = role !== "etcd" && (role !== "control-plane" || !madeBy.scenario.managedControlPlane);
-    return isSeen ? ({...size, storageGB: 0, role: role === "control-plane" ? role : "worker"} as const) : [];
+    const isInSnapshot = role !== "etcd" && (role !== "control-plane" || !baseline.scenario.managedControlPlane);
+    return isInSnapshot ? ({...size, storageGB: 0, role: role === "control-plane" ? role : "worker"} as const) : [];
   });
-  const [is, planned] = nodesApart(ownNodes, nodeFigures(bought, catalog), tables);
-  const [quota, wanted = 0] = [ownNodes.etcdQuotaGiB, targetValue(madeBy.targets, "quota")];
-  const {demand} = measuredAgainst(plan(found, catalog), [own.answers], {...tables, catalog});
+  const [actual, planned] = nodesApart(ownNodes, nodeFigures(baselineNodes, catalog), tables);
+  const quota = ownNodes.etcdQuotaGiB;
+  const targetQuota = targetValue(baseline.targets, "quota") ?? 0;
+
+  const {demand} = measuredAgainst(plan(detected, catalog), [snapshot.answers], {...tables, catalog});
   const figures = measurableFigures.flatMap((key) => {
     const row = demand.find(({id}) => tables.queries.some((query) => query.id === id && query.figure === key));
     if (!row?.measured || row.place === "inside") return [];
@@ -51,13 +62,15 @@ export function differences(own: OwnCluster, madeBy: Plan, catalog: Catalog, tab
       toThreeDigits
     );
     const cause = formatMessage(tables, `cause/${key}`, {isMore: row.place === "above"});
-    return told(true, "figure", {label: row.label, unit: row.unit, value, low, high, factor, cause});
+    return describeIf(true, "figure", {label: row.label, unit: row.unit, value, low, high, factor, cause});
   });
-  const all = [
-    ...[...fleet, ...software],
-    told(is && is !== planned, "nodes", {is, planned}),
-    told(quota && quota < wanted, "quota", {is: quota, planned: wanted}),
+
+  const sentences = [
+    ...fleet,
+    ...software,
+    describeIf(actual && actual !== planned, "nodes", {is: actual, planned}),
+    describeIf(quota && quota < targetQuota, "quota", {is: quota, planned: targetQuota}),
     ...figures
   ].flat();
-  return all.length ? all : [formatMessage(tables, "differs/none")];
+  return sentences.length ? sentences : [formatMessage(tables, "differs/none")];
 }

@@ -1,3 +1,5 @@
+// Estimates the growth rate of a running management cluster from its snapshots.
+
 import {median, pairs, sum} from "d3-array";
 import type {Estimate} from "../engine/estimates.js";
 import {addMonths} from "../growth/dates.js";
@@ -9,135 +11,202 @@ import type {OwnCluster} from "./health-check/cluster.js";
 import {measured, measuredValues} from "./health-check/limits.js";
 import type {VerifyTables} from "./health-check/tables.js";
 
-const DAY_MS = 86_400_000;
-const MONTH_DAYS = 365.25 / 12;
+const MS_PER_DAY = 86_400_000;
+const DAYS_PER_MONTH = 365.25 / 12;
 
-export const ruleOf = ({reviewRules}: VerifyTables, id: string) => rowById(reviewRules, id, "verify/rules.csv").value;
-export const daysApart = (from: string, to: string) => (Date.parse(to) - Date.parse(from)) / DAY_MS;
-export const dayOf = ({taken}: OwnCluster) => dayText(taken.slice(0, 10));
+export const ruleOf = ({reviewRules}: VerifyTables, id: string): number =>
+  rowById(reviewRules, id, "verify/rules.csv").value;
+export const daysApart = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / MS_PER_DAY;
+export const dayOf = ({taken}: OwnCluster): string => dayText(taken.slice(0, 10));
 
-/** What a look says to a query, in the unit of the query; NaN where it says nothing. */
-export const figureOf = ({answers}: OwnCluster, id: string, {queries}: VerifyTables) =>
+/** Returns a snapshot's value for a health check query, in the query's unit, or NaN if the snapshot lacks it. */
+export const figureOf = ({answers}: OwnCluster, id: string, {queries}: VerifyTables): number =>
   measured(measuredValues([rowById(queries, id, "verify/queries.csv")], [answers]), id) ?? Number.NaN;
 
-function stepsOf(looks: readonly OwnCluster[], id: string, tables: VerifyTables) {
-  const known = looks.map((look) => ({look, value: figureOf(look, id, tables)})).filter(({value}) => value >= 0);
+function listIntervals(snapshots: readonly OwnCluster[], id: string, tables: VerifyTables): Interval[] {
+  const known = snapshots
+    .map((snapshot) => ({look: snapshot, value: figureOf(snapshot, id, tables)}))
+    .filter(({value}) => value >= 0);
   return pairs(known, ({look: from, value: before}, {look: to, value: after}) => {
-    return {from, to, before, after, change: after - before, months: daysApart(from.taken, to.taken) / MONTH_DAYS};
+    return {from, to, before, after, change: after - before, months: daysApart(from.taken, to.taken) / DAYS_PER_MONTH};
   });
 }
 
-type Step = ReturnType<typeof stepsOf>[number];
+/** The change in one metric between two consecutive snapshots. */
+interface Interval {
+  readonly from: OwnCluster;
+  readonly to: OwnCluster;
+  readonly before: number;
+  readonly after: number;
+  readonly change: number;
+  readonly months: number;
+}
 
-/** Steps in which many clusters came or went at once, as by a merger or a migration. Of two steps neither is the usual one. */
-function jumpsIn(steps: readonly Step[], tables: VerifyTables): Step[] {
-  const usual = steps.length > 2 ? (median(steps, ({change, months}) => change / months) ?? 0) : 0;
-  const odd = steps.filter(({change, months, before}) => {
-    const least = Math.max(ruleOf(tables, "jump-clusters"), (before * ruleOf(tables, "jump-share")) / 100);
+/**
+ * Returns the intervals in which many clusters were added or removed at once, as in a merger or migration. At least
+ * three intervals are needed to tell a jump from typical growth.
+ */
+function findJumps(intervals: readonly Interval[], tables: VerifyTables): Interval[] {
+  const typicalRate = intervals.length > 2 ? (median(intervals, ({change, months}) => change / months) ?? 0) : 0;
+  const outliers = intervals.filter(({change, months, before}) => {
+    const minJump = Math.max(ruleOf(tables, "jump-clusters"), (before * ruleOf(tables, "jump-share")) / 100);
     return (
-      Math.abs(change - usual * months) >= Math.max(least, ruleOf(tables, "jump-times") * Math.abs(usual * months))
+      Math.abs(change - typicalRate * months) >=
+      Math.max(minJump, ruleOf(tables, "jump-times") * Math.abs(typicalRate * months))
     );
   });
-  const rises = odd.filter(({change}) => change > 0);
-  const areRare = steps.length > 2 && rises.length <= Math.min(ruleOf(tables, "most-jumps"), steps.length / 3);
-  return odd.filter(({change}) => change < 0 || (change > 0 && areRare));
+  const rises = outliers.filter(({change}) => change > 0);
+  const areRare = intervals.length > 2 && rises.length <= Math.min(ruleOf(tables, "most-jumps"), intervals.length / 3);
+  return outliers.filter(({change}) => change < 0 || (change > 0 && areRare));
 }
 
-/** The 90th percentile of Student's t, within 1 %: the normal one, and a series in the degrees of freedom. */
+/** Approximates the 90th percentile of Student's t-distribution to within 1%, as a series in the degrees of freedom. */
 const t90 = (degrees: number) => 1.2816 + 0.8466 / degrees + 0.5709 / degrees ** 2 + 0.3787 / degrees ** 3;
 
 /**
- * A figure as a walk with a drift: the steps scatter around the pace, and each look is off by the figure's noise. Ranges are
- * P10 to P90. One step tells no scatter: the pace is then taken to be as uncertain as it is large.
+ * Fits a metric as a random walk with drift, plus measurement noise in each snapshot. Ranges are P10 to P90. A single
+ * interval gives no variance, so the uncertainty is then assumed to equal the growth rate.
  */
-function trendOf({id, label, unit, noisePercent}: VerifyTables["trends"][number], steps: readonly Step[], now: number) {
-  const months = sum(steps, (step) => step.months);
-  const pace = sum(steps, ({change}) => change) / months;
-  const degrees = steps.length - 1;
-  const squares = sum(steps, (step) => (step.change - pace * step.months) ** 2 / step.months);
-  const scatter = degrees ? t90(degrees) * Math.sqrt(squares / degrees) : Math.abs(pace) * Math.sqrt(months);
+function fitTrend(
+  {id, label, unit, noisePercent}: VerifyTables["trends"][number],
+  intervals: readonly Interval[],
+  now: number
+): Trend {
+  const months = sum(intervals, (interval) => interval.months);
+  const rate = sum(intervals, ({change}) => change) / months;
+  const degrees = intervals.length - 1;
+  const squares = sum(intervals, (interval) => (interval.change - rate * interval.months) ** 2 / interval.months);
+  const scatter = degrees ? t90(degrees) * Math.sqrt(squares / degrees) : Math.abs(rate) * Math.sqrt(months);
   const noise = (now * noisePercent) / 100;
-  const spread = Math.hypot(scatter / Math.sqrt(months), noise / months);
-  const after = (ahead: number): Estimate => {
-    const [likely, off] = [now + pace * ahead, Math.hypot(spread * ahead, scatter * Math.sqrt(ahead), noise)];
-    return {low: Math.max(0, likely - off), likely: Math.max(0, likely), high: Math.max(0, likely + off)};
+  const rateError = Math.hypot(scatter / Math.sqrt(months), noise / months);
+
+  const project = (monthsAhead: number): Estimate => {
+    const likely = now + rate * monthsAhead;
+    const error = Math.hypot(rateError * monthsAhead, scatter * Math.sqrt(monthsAhead), noise);
+    return {low: Math.max(0, likely - error), likely: Math.max(0, likely), high: Math.max(0, likely + error)};
   };
-  const perMonth = {low: pace - spread, likely: pace, high: pace + spread};
-  return {id, label, unit, now, perMonth, inMonth: after(1), inYear: after(12)};
+
+  const perMonth = {low: rate - rateError, likely: rate, high: rate + rateError};
+  return {id, label, unit, now, perMonth, inMonth: project(1), inYear: project(12)};
 }
 
-export type Trend = ReturnType<typeof trendOf>;
-export type Pace = ReturnType<typeof paceOf>;
+/** The observed growth of one metric, such as the cluster count or etcd size. Ranges are P10 to P90. */
+export interface Trend {
+  id: string;
+  label: string;
+  /** The metric's unit, or "" for a count. */
+  unit: string;
+  /** The value in the newest snapshot. */
+  now: number;
+  /** The absolute growth per month. */
+  perMonth: Estimate;
+  /** The projected value in one month. */
+  inMonth: Estimate;
+  /** The projected value in 12 months. */
+  inYear: Estimate;
+}
 
-/** How fast a cluster grew in its last year, figure by figure, and what was odd in that time. No trends where it cannot be told. */
-export function paceOf(all: readonly OwnCluster[], tables: VerifyTables) {
-  const last = all.at(-1) as OwnCluster;
+/** The growth of a management cluster, as observed across its snapshots. */
+export interface Pace {
+  /** The period that the snapshots cover, formatted in weeks or months. */
+  span: string;
+  trends: Trend[];
+  /** Sentences about jumps, drops and gaps in the snapshots. */
+  notes: string[];
+}
+
+/**
+ * Estimates each metric's growth from the last year of snapshots, given oldest first. A metric has no trend if its
+ * snapshots cover too short a period.
+ */
+export function paceOf(history: readonly OwnCluster[], tables: VerifyTables): Pace {
+  const last = history.at(-1) as OwnCluster;
   const since = last.taken && addMonths(last.taken.slice(0, 10), -ruleOf(tables, "window"));
-  const looks: OwnCluster[] = [];
-  for (const look of all.filter(({taken}, index) => taken >= since || index === all.length - 2).reverse())
-    if (!looks[0] || daysApart(look.taken, looks[0].taken) >= ruleOf(tables, "least-step")) looks.unshift(look);
-  const ofClusters = stepsOf(looks, "clusters", tables);
-  const jumps = jumpsIn(ofClusters, tables);
+  const snapshots: OwnCluster[] = [];
+  for (const snapshot of history.filter(({taken}, index) => taken >= since || index === history.length - 2).reverse())
+    if (!snapshots[0] || daysApart(snapshot.taken, snapshots[0].taken) >= ruleOf(tables, "least-step"))
+      snapshots.unshift(snapshot);
+
+  const clusterIntervals = listIntervals(snapshots, "clusters", tables);
+  const jumps = findJumps(clusterIntervals, tables);
   const trends = tables.trends.flatMap((row) => {
-    const isUsual = (step: Step) =>
-      !jumps.some(({from, to}) => step.from.taken <= from.taken && to.taken <= step.to.taken) &&
-      !(row.id === "etcd-size" && step.change < (-step.before * row.noisePercent) / 100); // defragmented
-    const [steps, now] = [stepsOf(looks, row.id, tables).filter(isUsual), figureOf(last, row.id, tables)];
-    const isKnown = now >= 0 && sum(steps, ({months}) => months * MONTH_DAYS) >= ruleOf(tables, "least-span");
-    return isKnown ? trendOf(row, steps, now) : [];
+    const isTypical = (interval: Interval) =>
+      !jumps.some(({from, to}) => interval.from.taken <= from.taken && to.taken <= interval.to.taken) &&
+      !(row.id === "etcd-size" && interval.change < (-interval.before * row.noisePercent) / 100); // etcd was defragmented
+    const intervals = listIntervals(snapshots, row.id, tables).filter(isTypical);
+    const now = figureOf(last, row.id, tables);
+    const isKnown = now >= 0 && sum(intervals, ({months}) => months * DAYS_PER_MONTH) >= ruleOf(tables, "least-span");
+    return isKnown ? fitTrend(row, intervals, now) : [];
   });
-  const notes = ofClusters.flatMap((step) => {
-    const isGap = step.months * MONTH_DAYS > ruleOf(tables, "gap");
-    const kind = jumps.includes(step) ? (step.change > 0 ? "jump" : "drop") : isGap && "gap";
-    const {before, after, change} = step;
-    const words = {from: dayOf(step.from), to: dayOf(step.to), before, after, change: Math.abs(change)};
-    return kind ? formatMessage(tables, `pace/${kind}`, words) : [];
+
+  const notes = clusterIntervals.flatMap((interval) => {
+    const isGap = interval.months * DAYS_PER_MONTH > ruleOf(tables, "gap");
+    const kind = jumps.includes(interval) ? (interval.change > 0 ? "jump" : "drop") : isGap && "gap";
+    const {before, after, change} = interval;
+    const params = {from: dayOf(interval.from), to: dayOf(interval.to), before, after, change: Math.abs(change)};
+    return kind ? formatMessage(tables, `pace/${kind}`, params) : [];
   });
-  const days = daysApart(looks[0]?.taken ?? "", last.taken);
+
+  const days = daysApart(snapshots[0]?.taken ?? "", last.taken);
   const span = formatMessage(tables, "pace/span", {
-    months: days > 45 && Math.round(days / MONTH_DAYS),
+    months: days > 45 && Math.round(days / DAYS_PER_MONTH),
     weeks: Math.round(days / 7)
   });
   const none =
-    all.length > 1 && !trends.length
+    history.length > 1 && !trends.length
       ? [formatMessage(tables, "pace/none", {days: ruleOf(tables, "least-span") + 1})]
       : [];
   return {span, trends, notes: [...notes, ...none]};
 }
 
-export const shareOf = ({perMonth, now}: Trend, end: keyof Estimate = "likely") => perMonth[end] / now || 0;
+/** Returns a metric's monthly growth as a fraction of its current value. */
+export const shareOf = ({perMonth, now}: Trend, end: keyof Estimate = "likely"): number => perMonth[end] / now || 0;
 
-/** Whether a figure grows faster than another, whatever their spread. */
-export const outgrows = (trend: Trend, other: Trend) => shareOf(trend, "low") > shareOf(other, "high");
+/** Returns whether one metric's relative growth exceeds another's, even at the least favorable ends of their ranges. */
+export const outgrows = (trend: Trend, other: Trend): boolean => shareOf(trend, "low") > shareOf(other, "high");
 
-export const fleetTrends = ({trends}: Pace) =>
+export const fleetTrends = ({trends}: Pace): (Trend | undefined)[] =>
   ["clusters", "machines"].map((name) => trends.find(({id}) => id === name));
 
-/** The clusters, or the machines where they surely grow faster. */
-export function leadingTrend(pace: Pace): Trend | undefined {
-  const [clusters, machines] = fleetTrends(pace);
+/**
+ * Returns the machine count trend if it clearly grows faster than the cluster count, and otherwise the cluster count
+ * trend.
+ */
+export function leadingTrend(growth: Pace): Trend | undefined {
+  const [clusters, machines] = fleetTrends(growth);
   return clusters && machines && outgrows(machines, clusters) ? machines : clusters;
 }
 
-/** Of database and memory, which have a unit, what surely grows, and faster than the fleet. */
-export function outgrowing(pace: Pace): Trend[] {
-  const leading = leadingTrend(pace);
-  return pace.trends.filter((trend) => leading && trend.unit && trend.perMonth.low > 0 && outgrows(trend, leading));
+/** Returns the etcd size and memory trends that are clearly growing faster than the fleet. */
+export function outgrowing(growth: Pace): Trend[] {
+  const leading = leadingTrend(growth);
+  return growth.trends.filter((trend) => leading && trend.unit && trend.perMonth.low > 0 && outgrows(trend, leading));
 }
 
-export const fasterWords = ({id, unit, perMonth}: Trend, tables: VerifyTables) =>
+export const fasterWords = ({id, unit, perMonth}: Trend, tables: VerifyTables): string =>
   formatMessage(tables, `faster-what/${id}`, {unit, more: toThreeDigits(perMonth.likely)});
 
-/** The pace as a scenario says growth. Machines follow the clusters unless their own pace is surely another. */
-export function pacedGrowth(pace: Pace) {
-  const [clusters, machines] = fleetTrends(pace);
+/** The scenario's growth settings for a fixed number of new clusters and machines per month. */
+interface LinearGrowthSettings {
+  readonly mode: "linear";
+  readonly per: "month";
+  readonly clustersNumber: number;
+  readonly machinesNumber: number | "auto";
+}
+
+/**
+ * Converts observed growth to a scenario's growth settings, or returns `undefined` if the cluster count has no trend.
+ * Machines grow in proportion to clusters unless their rate is clearly different.
+ */
+export function pacedGrowth(growth: Pace): LinearGrowthSettings | undefined {
+  const [clusters, machines] = fleetTrends(growth);
   if (!clusters) return undefined;
-  const isApart = machines && (outgrows(machines, clusters) || outgrows(clusters, machines));
-  const each = ({perMonth}: Trend) => Number(toThreeDigits(perMonth.likely).toFixed(2));
+  const hasDifferentRate = machines && (outgrows(machines, clusters) || outgrows(clusters, machines));
+  const monthlyRate = ({perMonth}: Trend) => Number(toThreeDigits(perMonth.likely).toFixed(2));
   return {
     mode: "linear",
     per: "month",
-    clustersNumber: each(clusters),
-    machinesNumber: isApart ? each(machines) : "auto"
+    clustersNumber: monthlyRate(clusters),
+    machinesNumber: hasDifferentRate ? monthlyRate(machines) : "auto"
   } as const;
 }

@@ -1,3 +1,6 @@
+// Reviews a running management cluster from its snapshots: what changed, how long its capacity lasts, and what to do
+// when.
+
 import {sort} from "d3-array";
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
 import type {Estimate} from "../engine/estimates.js";
@@ -16,7 +19,7 @@ import {changesSince} from "./changes.js";
 import {differences} from "./differences.js";
 import type {OwnCluster} from "./health-check/cluster.js";
 import type {VerifyTables} from "./health-check/tables.js";
-import {judgeCluster, type Mend} from "./own-cluster.js";
+import {type ClusterAssessment, judgeCluster, type Mend} from "./own-cluster.js";
 import {
   dayOf,
   daysApart,
@@ -35,123 +38,201 @@ interface Reviewing {
   readonly catalog: Catalog;
   readonly tables: ConfigTables & VerifyTables;
   readonly today: string;
-  /** As they were measured at the newest look. */
+  /** The limits as measured in the newest snapshot. */
   readonly limits?: readonly Limit[] | undefined;
-  /** The plan that the cluster was made by. */
+  /** The baseline plan that the cluster was deployed from. */
   readonly madeBy?: Plan | undefined;
 }
 
-export type Review = ReturnType<typeof review>;
+/** A recommended action with its due date. */
+interface ReviewStep {
+  /** The due date, formatted for display. */
+  when: string;
+  /** The due date in ISO format, or `null` if the action is not scheduled. */
+  date: string | null;
+  problem: string;
+  why: string;
+  command: string;
+}
 
-/** A running cluster by the looks at it, the oldest first: what changed, how long it lasts, and what to do when. */
-export function review(looks: readonly OwnCluster[], plan: Plan, given: Reviewing) {
-  const {catalog, tables, today, limits = [], madeBy} = given;
-  const [own, before] = [looks.at(-1) as OwnCluster, looks.at(-2)];
-  const judged = judgeCluster(own, plan, catalog, tables, today, limits);
-  const ahead = forecastGrowth(plan.scenario, catalog, today);
-  const pace = paceOf(looks, tables);
-  const [paced, {settings}] = [pacedGrowth(pace), ahead.growth];
-  const isPaced = paced && (Object.keys(paced) as (keyof typeof paced)[]).every((key) => settings[key] === paced[key]);
-  const isOld = before && daysApart(own.taken, today) > ruleOf(tables, "gap");
-  const notes = [...pace.notes, ...(isOld ? [formatMessage(tables, "pace/old", {day: dayOf(own)})] : [])];
-  const faster = fasterThanFleet(pace, own.taken, ahead.months.at(-1)?.fleet.date ?? today, limits, tables);
-  const [first] = faster;
-  const next = judged.room.length ? nextShortage(ahead) : undefined;
-  const sooner = first && !(next && next.date <= first.date) ? first : undefined;
-  const byFleet = () => (judged.room.length ? outlookWords(ahead, isPaced ? pace : undefined, tables) : []);
-  const outlook = sooner
+/** The assessment of a running management cluster, with its recent changes, growth outlook and recommended actions. */
+export interface Review extends ClusterAssessment {
+  /** The most important finding. A current shortage takes precedence over the growth outlook. */
+  heading: string;
+  /** The sentences that follow the heading. */
+  lead: string;
+  /** The ISO date of the last month in the forecast. */
+  end: string | undefined;
+  /** The title for `changes`, with the previous snapshot's date, or `undefined` if there is only one snapshot. */
+  since: string | undefined;
+  /** Sentences that describe the changes since the previous snapshot. */
+  changes: string[];
+  pace: Pace;
+  steps: ReviewStep[];
+  /** Sentences that describe the differences from the baseline plan, if one was given. */
+  differences: string[];
+}
+
+/** Reviews a running management cluster against a plan, from its snapshots in chronological order. */
+export function review(snapshots: readonly OwnCluster[], plan: Plan, context: Reviewing): Review {
+  const {catalog, tables, today, limits = [], madeBy: baseline} = context;
+  const latest = snapshots.at(-1) as OwnCluster;
+  const previous = snapshots.at(-2);
+  const assessment = judgeCluster(latest, plan, catalog, tables, today, limits);
+  const forecast = forecastGrowth(plan.scenario, catalog, today);
+
+  const observed = paceOf(snapshots, tables);
+  const observedSettings = pacedGrowth(observed);
+  const {settings} = forecast.growth;
+  const usesObservedGrowth =
+    observedSettings &&
+    (Object.keys(observedSettings) as (keyof typeof observedSettings)[]).every(
+      (key) => settings[key] === observedSettings[key]
+    );
+  const isStale = previous && daysApart(latest.taken, today) > ruleOf(tables, "gap");
+  const notes = [...observed.notes, ...(isStale ? [formatMessage(tables, "pace/old", {day: dayOf(latest)})] : [])];
+
+  const outliers = findGrowthOutliers(
+    observed,
+    latest.taken,
+    forecast.months.at(-1)?.fleet.date ?? today,
+    limits,
+    tables
+  );
+  const [first] = outliers;
+  const next = assessment.room.length ? nextShortage(forecast) : undefined;
+  const urgentOutlier = first && !(next && next.date <= first.date) ? first : undefined;
+  const byFleet = () =>
+    assessment.room.length ? describeOutlook(forecast, usesObservedGrowth ? observed : undefined, tables) : [];
+  const outlook = urgentOutlier
     ? [
-        formatMessage(tables, "outlook", {span: pace.span, lack: sooner.lack, date: dateText(sooner.date)}),
-        sooner.range
+        formatMessage(tables, "outlook", {
+          span: observed.span,
+          lack: urgentOutlier.lack,
+          date: dateText(urgentOutlier.date)
+        }),
+        urgentOutlier.range
       ]
     : byFleet();
-  const causes = faster.map((one) =>
-    formatMessage(tables, "faster/cause", one === sooner ? {what: one.what} : {...one, date: dateText(one.date)})
+  const causes = outliers.map((outlier) =>
+    formatMessage(
+      tables,
+      "faster/cause",
+      outlier === urgentOutlier ? {what: outlier.what} : {...outlier, date: dateText(outlier.date)}
+    )
   );
-  const isAtEase = (isPaced || sooner) && outlook.length && !createHeadroomSearch(ahead).shortagesIn(0).length;
-  const [heading = "", ...lead] = isAtEase
-    ? [...outlook, ...causes, judged.sentence]
-    : [judged.sentence, ...outlook, ...causes];
+
+  const leadsWithOutlook =
+    (usesObservedGrowth || urgentOutlier) && outlook.length && !createHeadroomSearch(forecast).shortagesIn(0).length;
+  const [heading = "", ...lead] = leadsWithOutlook
+    ? [...outlook, ...causes, assessment.sentence]
+    : [assessment.sentence, ...outlook, ...causes];
+
   return {
-    ...judged,
-    /** What is short now comes before what the pace leads to. */
+    ...assessment,
     heading,
     lead: lead.filter(Boolean).join(" "),
-    room: judged.room.length ? atOwnPace(forecastHeadroom(ahead).rows, faster) : [],
-    end: ahead.months.at(-1)?.fleet.date,
-    since: before && formatMessage(tables, "since", {day: dayOf(before)}),
-    changes: before ? changesSince(before, own, catalog, tables) : [],
-    pace: {...pace, notes},
-    steps: stepsOf(judged.mends, ahead, faster, tables),
-    differences: madeBy ? differences(own, madeBy, catalog, tables) : []
+    room: assessment.room.length ? applyObservedGrowth(forecastHeadroom(forecast).rows, outliers) : [],
+    end: forecast.months.at(-1)?.fleet.date,
+    since: previous && formatMessage(tables, "since", {day: dayOf(previous)}),
+    changes: previous ? changesSince(previous, latest, catalog, tables) : [],
+    pace: {...observed, notes},
+    steps: scheduleSteps(assessment.mends, forecast, outliers, tables),
+    differences: baseline ? differences(latest, baseline, catalog, tables) : []
   };
 }
 
-const nextShortage = (ahead: GrowthForecast) =>
-  ahead.months.slice(1).flatMap(({fleet}) => createHeadroomSearch(ahead).shortagesIn(fleet.month))[0];
+const nextShortage = (forecast: GrowthForecast) =>
+  forecast.months.slice(1).flatMap(({fleet}) => createHeadroomSearch(forecast).shortagesIn(fleet.month))[0];
 
-/** What runs out next as the fleet grows, and on what growth that rests. */
-function outlookWords(ahead: GrowthForecast, pace: Pace | undefined, tables: VerifyTables): string[] {
-  const {growth, months} = ahead;
+/** Describes the next resource to run out as the fleet grows, and the growth rate that this assumes. */
+function describeOutlook(forecast: GrowthForecast, observed: Pace | undefined, tables: VerifyTables): string[] {
+  const {growth, months} = forecast;
   const {mode, clustersPercent, per} = growth.settings;
-  const next = nextShortage(ahead);
+  const next = nextShortage(forecast);
   const last = months.at(-1)?.fleet;
-  const trend = pace && leadingTrend(pace);
+  const trend = observed && leadingTrend(observed);
+
   const dateAt = (end: "low" | "high") => {
     const times = trend ? trend.perMonth.likely / trend.perMonth[end] : 0;
     const month = next && times > 0 && months[Math.max(1, Math.round(next.month * times))];
     return month ? dateText(month.fleet.date) : "";
   };
-  const [early, late] = [dateAt("high"), dateAt("low")];
-  const growing = {span: pace?.span, percent: mode === "compound" && clustersPercent, per, to: last?.clusters};
-  const [date, isMore] = [
-    dateText(next?.date ?? last?.date ?? ""),
-    createHeadroomSearch(ahead).shortagesIn(0).length > 0
-  ];
+  const early = dateAt("high");
+  const late = dateAt("low");
+  const growing = {span: observed?.span, percent: mode === "compound" && clustersPercent, per, to: last?.clusters};
+  const date = dateText(next?.date ?? last?.date ?? "");
+  const isMore = createHeadroomSearch(forecast).shortagesIn(0).length > 0;
+
   const outlook = formatMessage(tables, "outlook", {...growing, lack: next?.lack, date, isMore});
   return [outlook, formatMessage(tables, "outlook-range", early === late ? {} : {early, late})];
 }
 
-type Faster = ReturnType<typeof fasterThanFleet>[number];
+/** A resource that grows faster than the fleet and will reach its limit within the forecast. */
+interface GrowthOutlier {
+  readonly id: string;
+  /** The ISO date on which the resource is likely to reach its limit. */
+  readonly date: string;
+  /** A description of how fast the resource grows. */
+  readonly what: string;
+  /** A description of the resulting shortage. */
+  readonly lack: string;
+  /** A sentence that gives the earliest and latest dates of the shortage. */
+  readonly range: string;
+  readonly note: string;
+  /** The usage at the end of the forecast, as a multiple of the current usage. */
+  readonly times: number;
+}
 
 /**
- * What surely grows faster than the fleet and at its own pace is full by the day `until`, the first to be full first.
- * A plan has it grow with the fleet: what grows by itself is a fault to be found, and no reason to buy.
+ * Returns the resources that clearly outgrow the fleet and will reach their limit by the date `until`, earliest first.
+ * The plan assumes that usage follows fleet size, so such growth is a fault to investigate, not a reason to buy
+ * hardware.
  */
-function fasterThanFleet(pace: Pace, taken: string, until: string, limits: readonly Limit[], tables: VerifyTables) {
-  const found = outgrowing(pace).flatMap((trend) => {
+function findGrowthOutliers(
+  observed: Pace,
+  taken: string,
+  until: string,
+  limits: readonly Limit[],
+  tables: VerifyTables
+): GrowthOutlier[] {
+  const found = outgrowing(observed).flatMap((trend) => {
     const {id} = trend;
-    const limit = limits.find((one) => one.id === tables.queries.find((query) => query.id === id)?.limit);
+    const limit = limits.find((candidate) => candidate.id === tables.queries.find((query) => query.id === id)?.limit);
     if (!limit || limit.utilisation >= 1) return [];
     const first = firstOfNextMonth(taken);
-    const [months, share] = [monthsUntil(until, first) + 1, shareOf(trend)];
-    const fullIn = (end: keyof Estimate) => Math.ceil((1 / limit.utilisation - 1) / shareOf(trend, end));
-    if (fullIn("likely") > months) return [];
+
+    const months = monthsUntil(until, first) + 1;
+    const share = shareOf(trend);
+    const monthsUntilFull = (end: keyof Estimate) => Math.ceil((1 / limit.utilisation - 1) / shareOf(trend, end));
+    if (monthsUntilFull("likely") > months) return [];
     const [early, late] = (["high", "low"] as const).map(
-      (end) => fullIn(end) <= months && dateText(addMonths(first, fullIn(end) - 1))
+      (end) => monthsUntilFull(end) <= months && dateText(addMonths(first, monthsUntilFull(end) - 1))
     );
     return {
-      ...{id, date: addMonths(first, fullIn("likely") - 1)},
+      id,
+      date: addMonths(first, monthsUntilFull("likely") - 1),
       what: fasterWords(trend, tables),
       lack: formatMessage(tables, `faster-lack/${id}`),
       range: formatMessage(tables, "outlook-range", early === late ? {} : {early, late}),
       note: formatMessage(tables, "faster/note"),
-      /** How many times that of today it is in the end. */
       times: 1 + share * months
     };
   });
   return sort(found, ({date}) => date);
 }
 
-/** The rows of a room, in which what grows faster than the fleet goes by its own pace, and stands by its date. */
-function atOwnPace(rows: readonly RoomRow[], faster: readonly Faster[]): RoomRow[] {
-  const paced = rows.map((row) => {
+/**
+ * Updates the headroom rows of resources that outgrow the fleet with their observed growth, and sorts by run-out date.
+ */
+function applyObservedGrowth(rows: readonly RoomRow[], outliers: readonly GrowthOutlier[]): RoomRow[] {
+  const updated = rows.map((row) => {
     const isMemory = row.id === "machines/control-plane" && row.unit === "GiB";
-    const own = faster.find(({id}) => (id === "etcd-size" ? row.id === "etcd-db" : isMemory));
-    if (!own || (row.runsOut && row.runsOut <= own.date)) return row;
-    return {...row, later: row.used * own.times, runsOut: own.date, note: `${row.note}; ${own.note}`};
+    const resource = outliers.find(({id}) => (id === "etcd-size" ? row.id === "etcd-db" : isMemory));
+    if (!resource || (row.runsOut && row.runsOut <= resource.date)) return row;
+    return {...row, later: row.used * resource.times, runsOut: resource.date, note: `${row.note}; ${resource.note}`};
   });
-  return faster.length ? sort(paced, ({runsOut}) => runsOut ?? undefined) : paced;
+  return outliers.length ? sort(updated, ({runsOut}) => runsOut ?? undefined) : updated;
 }
 
 /** Returns the reason for a step as a full sentence. The name etcd stays lowercase. */
@@ -160,7 +241,14 @@ export function formatReason(why: string): string {
   return sentence.endsWith(".") ? sentence : `${sentence}.`;
 }
 
-export function trendCells({label, unit, now, perMonth, inYear}: Trend) {
+/** Formats a metric's trend as table cells, keyed by column heading. */
+export function trendCells({
+  label,
+  unit,
+  now,
+  perMonth,
+  inYear
+}: Trend): Record<"Metric" | "Current" | "Growth per month" | "In 12 months", string> {
   const range = ({low, likely, high}: Trend["inYear"], write = formatShort) =>
     `${write(likely)} (${write(low)} to ${write(high)})`;
   return {
@@ -172,38 +260,49 @@ export function trendCells({label, unit, now, perMonth, inYear}: Trend) {
 }
 
 /**
- * What to change, among all that the growth asks for. What both have has the date of the growth, and its words where no
- * command does it. Commands for flags are those of today's fleet and versions, so none are given for a later day.
+ * Merges the cluster's remediations with the actions that growth requires, ordered by date. A change that is in both
+ * gets the growth action's date, and also its wording if no command applies it. Flag commands are valid only for
+ * today's fleet and versions, so they are omitted if the change is due later.
  */
-function stepsOf(mends: readonly Mend[], ahead: GrowthForecast, faster: readonly Faster[], tables: VerifyTables) {
-  const {today, start} = ahead.growth;
-  const hasNodes = ownNodesOf(ahead.growth.scenario).length > 0; // without them the hardware is that of a new cluster
-  const actions = scheduleActions(ahead, ahead.catalog).filter(
+function scheduleSteps(
+  remediations: readonly Mend[],
+  forecast: GrowthForecast,
+  outliers: readonly GrowthOutlier[],
+  tables: VerifyTables
+): ReviewStep[] {
+  const {today, start} = forecast.growth;
+  // Without known nodes, the forecast's hardware orders would be for a new cluster.
+  const hasNodes = ownNodesOf(forecast.growth.scenario).length > 0;
+  const actions = scheduleActions(forecast, forecast.catalog).filter(
     ({kind}) => hasNodes || !["order", "reserve"].includes(kind)
   );
-  const changes = createHeadroomSearch(ahead).supplies.hardware.flatMap(({changes = []}) => changes);
+  const changes = createHeadroomSearch(forecast).supplies.hardware.flatMap(({changes = []}) => changes);
   const flags = actions.find(({kind, reason}) => kind === "flags" && !reason);
   const areFlagsDue = !flags || whenWords(flags, today) === whenWords({date: today}, today);
-  const actionOf = ({kind, setting}: Mend) =>
+  const findAction = ({kind, setting}: Mend) =>
     kind === "nodes"
-      ? actions.find(({what}) => what === changes.find(({own}) => own.role === setting)?.what)
+      ? actions.find(({what}) => what === changes.find(({own: existing}) => existing.role === setting)?.what)
       : actions.find(({reason}) => reason === (kind === "quota" ? "etcd-db" : setting));
+
   const step = (date: string | null, problem: string, why = "", command = "") => {
     return {when: date ? whenWords({date}, today) : formatMessage(tables, "undated"), date, problem, why, command};
   };
-  const ofAction = ({date, what, why}: Action) => step(date, what, why);
-  const own = mends.flatMap((mend) => {
-    const [{kind, problem, command}, action] = [mend, actionOf(mend)];
-    const full = kind === "quota" && faster.find(({id}) => id === "etcd-size");
+  const actionToStep = ({date, what, why}: Action) => step(date, what, why);
+
+  const remediationSteps = remediations.flatMap((remediation) => {
+    const {kind, problem, command} = remediation;
+    const action = findAction(remediation);
+    const full = kind === "quota" && outliers.find(({id}) => id === "etcd-size");
     if (full && !(action && action.date <= full.date)) return step(full.date, problem, "", command);
-    if (action) return command ? step(action.date, problem, action.why, command) : ofAction(action);
+    if (action) return command ? step(action.date, problem, action.why, command) : actionToStep(action);
     if (kind === "flags" && !areFlagsDue) return [];
     return step(kind === "quota" || kind === "nodes" ? null : start, problem, "", command);
   });
-  const said = [...mends.map(actionOf), areFlagsDue && flags];
-  const others = actions.filter((action) => !said.includes(action)).map(ofAction);
-  const searches = faster.map(({id, lack, date}) =>
+
+  const covered = [...remediations.map(findAction), areFlagsDue && flags];
+  const others = actions.filter((action) => !covered.includes(action)).map(actionToStep);
+  const investigations = outliers.map(({id, lack, date}) =>
     step(start, formatMessage(tables, `faster-step/${id}`), `${lack} in ${dateText(date)}`)
   );
-  return sort([...own, ...searches, ...others], ({date}) => (date && date < start ? start : date));
+  return sort([...remediationSteps, ...investigations, ...others], ({date}) => (date && date < start ? start : date));
 }

@@ -1,3 +1,5 @@
+// Checks a plan against the limits of its infrastructure provider, Prism Central and the NKP edition.
+
 import type {limitedCounts, ProviderLimitRow} from "../../catalog/operations-schemas.js";
 import type {Edition} from "../../catalog/schemas.js";
 import type {Catalog, OperationsPage} from "../../catalog/tables.js";
@@ -8,9 +10,10 @@ import {statusAt, tightFrom} from "../../sizing/base/limits.js";
 import {formatQuantity} from "../../text/format.js";
 import {type ValueAt, valuesByPath} from "./values.js";
 
-/** What needs attention first; `look` is what the plan knows nothing of. */
+/** Statuses are listed from most to least urgent. `look` means that the user must check the limit manually. */
 const statusOrder = ["over", "tight", "ok", "look"] as const;
 
+/** The result of comparing a plan's demand with one limit of its infrastructure provider. */
 export interface ProviderCheck {
   readonly id: string;
   readonly limit: string;
@@ -20,11 +23,11 @@ export interface ProviderCheck {
   readonly advice: string;
 }
 
-type Judge = (path: string | undefined, capacity: number | null) => Pick<ProviderCheck, "demand" | "status">;
+type LimitEvaluator = (path: string | undefined, capacity: number | null) => Pick<ProviderCheck, "demand" | "status">;
 
 /**
- * Limits of the provider that are no quotas of an account, which `plan.quotas` has, with those of Prism Central and of the
- * NKP edition; those that are exceeded first.
+ * Checks a plan against the limits of its provider, Prism Central and the NKP edition, and returns exceeded limits
+ * first. Account quotas are not included, because `plan.quotas` lists them.
  */
 export function providerChecks(
   plan: Plan,
@@ -34,40 +37,53 @@ export function providerChecks(
   const {provider, edition} = plan.scenario;
   const valueAt = valuesByPath(plan, catalog);
   const tight = tightFrom(plan.scenario, catalog);
-  const judge: Judge = (path, capacity) => {
+
+  const evaluate: LimitEvaluator = (path, capacity) => {
     const value = path && valueAt(path);
     if (!path || typeof value !== "number") return {status: "look"};
     return {demand: {value, path}, status: capacity === null ? "look" : statusAt(value / capacity, tight)};
   };
+
   const limits = catalog.providerLimits.filter((row) => row.provider === provider && !row.remedy);
   const checks = [
-    ...limits.filter((row) => isUsed(row, plan, valueAt)).map((row) => limitCheck(row, plan, judge)),
-    ...(factsOf(provider).isInGuide ? [prismCheck(plan, prismSizes, judge, catalog)] : []),
-    ...catalog.editions.filter(({id}) => id === edition).map((row) => editionCheck(row, plan, judge, catalog))
+    ...limits.filter((row) => isUsed(row, plan, valueAt)).map((row) => checkLimit(row, plan, evaluate)),
+    ...(factsOf(provider).isInGuide ? [checkPrismSize(plan, prismSizes, evaluate, catalog)] : []),
+    ...catalog.editions.filter(({id}) => id === edition).map((row) => checkEdition(row, plan, evaluate, catalog))
   ];
   return checks.sort((a, b) => statusOrder.indexOf(a.status) - statusOrder.indexOf(b.status));
 }
 
-function limitCheck(row: ProviderLimitRow, plan: Plan, judge: Judge): ProviderCheck {
+function checkLimit(row: ProviderLimitRow, plan: Plan, evaluate: LimitEvaluator): ProviderCheck {
   const {id, limit, against, unit, advice} = row;
   const {ipAddresses} = plan.scenario;
-  const given = against === "addresses" ? (typeof ipAddresses === "number" ? ipAddresses : null) : row.value;
-  const capacity = given === null ? "not specified" : formatQuantity(given, unit);
-  return {id, limit, capacity, advice, ...judge(countPath(row, plan), given && given * unitsOf(row))};
+  const limitValue = against === "addresses" ? (typeof ipAddresses === "number" ? ipAddresses : null) : row.value;
+  const capacity = limitValue === null ? "not specified" : formatQuantity(limitValue, unit);
+  return {
+    id,
+    limit,
+    capacity,
+    advice,
+    ...evaluate(findDemandPath(row, plan), limitValue && limitValue * unitFactor(row))
+  };
 }
 
-/** Limits of managed services bind none that run control planes of their own. */
+/** Returns whether a limit applies. A managed service's limits apply only if the plan uses that service. */
 function isUsed({managed}: ProviderLimitRow, {scenario}: Plan, valueAt: ValueAt): boolean {
   if (managed === "management") return scenario.managedControlPlane;
   return managed === "" || Boolean(valueAt("rollout.managedService.clusters"));
 }
 
-/** The database is planned in MB and limited in GB. */
-const unitsOf = ({against}: ProviderLimitRow) => (against === "database" ? 1_000 : 1);
+/** Returns the factor from a limit's unit to the plan's unit: database size is limited in GB but planned in MB. */
+const unitFactor = ({against}: ProviderLimitRow) => (against === "database" ? 1_000 : 1);
 
-/** The size of Prism Central by its VMs. Source: S001; by VMs, since its tiers do not meet its sizes. */
-function prismCheck(plan: Plan, sizes: OperationsPage["prismSizes"], judge: Judge, catalog: Catalog): ProviderCheck {
-  const {demand} = judge(`${largestPath(plan)}.prismVms.likely`, null);
+/** Selects the Prism Central size by VM count, because the scale tiers do not match its sizes. Source: S001. */
+function checkPrismSize(
+  plan: Plan,
+  sizes: OperationsPage["prismSizes"],
+  evaluate: LimitEvaluator,
+  catalog: Catalog
+): ProviderCheck {
+  const {demand} = evaluate(`${largestClusterPath(plan)}.prismVms.likely`, null);
   const row = sizes.find(({vmsTo}) => vmsTo === null || (demand?.value ?? 0) <= vmsTo);
   return {
     id: "prism-central/size",
@@ -79,9 +95,9 @@ function prismCheck(plan: Plan, sizes: OperationsPage["prismSizes"], judge: Judg
   };
 }
 
-function editionCheck(row: Edition, plan: Plan, judge: Judge, catalog: Catalog): ProviderCheck {
-  const path = row.per === "fleet" ? "scenario.clusters" : `${largestPath(plan)}.clusters`;
-  const {demand, status} = judge(path, row.clustersHigh);
+function checkEdition(row: Edition, plan: Plan, evaluate: LimitEvaluator, catalog: Catalog): ProviderCheck {
+  const path = row.per === "fleet" ? "scenario.clusters" : `${largestClusterPath(plan)}.clusters`;
+  const {demand, status} = evaluate(path, row.clustersHigh);
   return {
     id: `edition/${row.id}`,
     limit: `NKP ${row.label}`,
@@ -92,11 +108,17 @@ function editionCheck(row: Edition, plan: Plan, judge: Judge, catalog: Catalog):
   };
 }
 
-const largestPath = ({ladder}: Plan) => `demand.managementClusters.${ladder.largestManagementCluster}`;
+const largestClusterPath = ({ladder}: Plan) => `demand.managementClusters.${ladder.largestManagementCluster}`;
 
-/** Where `explain` finds what a limit is held against; limits of a managed service count only what it runs. */
-function countPath({against, managed}: Pick<ProviderLimitRow, "against" | "managed">, plan: Plan): string | undefined {
-  const largest = largestPath(plan);
+/**
+ * Returns the explanation path of the demand that a limit applies to, or `undefined` if the plan does not model it. A
+ * managed service's limit counts only the clusters that the service runs.
+ */
+function findDemandPath(
+  {against, managed}: Pick<ProviderLimitRow, "against" | "managed">,
+  plan: Plan
+): string | undefined {
+  const largest = largestClusterPath(plan);
   const paths: Readonly<Record<(typeof limitedCounts)[number], string>> = {
     "nodes-per-cluster":
       managed === "clusters" ? "rollout.managedService.nodes" : "limits.nodes-per-workload-cluster.demand",

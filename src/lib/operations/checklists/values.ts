@@ -1,3 +1,5 @@
+// Resolves the placeholders in checklist steps to values from a plan.
+
 import type {Catalog, Operations} from "../../catalog/tables.js";
 import type {Role} from "../../catalog/vocabulary.js";
 import {isCloudManagedRole} from "../../cost/cloud.js";
@@ -11,30 +13,35 @@ import {clusterctlLimit} from "../../sizing/placement/recovery-time.js";
 import {formatPercent} from "../../text/format.js";
 import type {Filling} from "../../text/message-template.js";
 
-/** What steps tell of a plan, by its name in their texts; a number has the path that explains it. */
+/** The value of a placeholder in a checklist step. A number also has its explanation path. */
 interface StepValue {
   readonly filling: Filling;
   readonly path?: string;
 }
 
-/** A whole number is a step on the way to all clusters: larger fleets alone have it. */
+/**
+ * Returns a function that resolves a checklist placeholder by name. A numeric name is a cluster count milestone, which
+ * resolves to `false` unless the fleet is larger than that count.
+ */
 export function planValues(plan: Plan, {stepValues}: Operations, catalog: Catalog): (name: string) => StepValue {
   const valueAt = valuesByPath(plan, catalog);
-  const known = knownValues(plan, valueAt, catalog);
+  const namedValues = buildNamedValues(plan, valueAt, catalog);
   return (name) => {
     if (/^\d+$/.test(name)) return {filling: Number(name) < plan.scenario.clusters && Number(name)};
-    if (Object.hasOwn(known, name)) return {filling: known[name]};
-    const path = pathIn(rowById(stepValues, name, "operations/values.csv").path, plan);
+    if (Object.hasOwn(namedValues, name)) return {filling: namedValues[name]};
+
+    const path = expandPath(rowById(stepValues, name, "operations/values.csv").path, plan);
     const value = valueAt(path);
     if (typeof value !== "number") return {filling: value};
     return {filling: path.endsWith(".utilisation") ? formatPercent(value) : value, path};
   };
 }
 
-/** What no path leads to; what begins with "if" writes nothing, and says whether the words around it hold. */
-function knownValues(plan: Plan, valueAt: ValueAt, catalog: Catalog): Readonly<Record<string, Filling>> {
+/** Returns the placeholder values that have no explanation path. Names that start with "if" are conditions. */
+function buildNamedValues(plan: Plan, valueAt: ValueAt, catalog: Catalog): Readonly<Record<string, Filling>> {
   const {scenario, management} = plan;
-  const [current, newest] = [clusterctlLimit(scenario.capiVersion, catalog), catalog.clusterctl.at(-1)];
+  const current = clusterctlLimit(scenario.capiVersion, catalog);
+  const newest = catalog.clusterctl.at(-1);
   return {
     ifSeveral: management.clusters > 1,
     ifOwn: !scenario.managedControlPlane,
@@ -50,43 +57,48 @@ function knownValues(plan: Plan, valueAt: ValueAt, catalog: Catalog): Readonly<R
   };
 }
 
-function pathIn(template: string, plan: Plan): string {
+function expandPath(template: string, plan: Plan): string {
   const {ladder, binding, bill, scenario} = plan;
-  const mc = ladder.largestManagementCluster;
+  const clusterId = ladder.largestManagementCluster;
   const isBought = (role: Role) => !scenario.managedControlPlane || !isCloudManagedRole({role});
-  const own = bill.filter(({managementCluster}) => managementCluster === mc).map(({role}) => role);
-  const of = {
-    "{mc}": mc,
+  const roles = bill.filter(({managementCluster}) => managementCluster === clusterId).map(({role}) => role);
+  const replacements = {
+    "{mc}": clusterId,
     "{binding}": binding,
-    "{own}": buildLineSelector({managementCluster: mc, role: [...new Set(own)].filter(isBought)}),
+    "{own}": buildLineSelector({managementCluster: clusterId, role: [...new Set(roles)].filter(isBought)}),
     "{fleet}": buildLineSelector({role: (["fleet-control-plane", "fleet-workers"] as const).filter(isBought)}),
-    "{workers}": buildLineSelector({managementCluster: mc, role: ["observability", "controllers", "platform"]})
+    "{workers}": buildLineSelector({managementCluster: clusterId, role: ["observability", "controllers", "platform"]})
   };
-  return Object.entries(of).reduce((path, [place, value]) => path.replace(place, value), template);
+  return Object.entries(replacements).reduce(
+    (path, [placeholder, value]) => path.replace(placeholder, value),
+    template
+  );
 }
 
+/** Returns the number or string at an explanation path, or `undefined` if the plan has none there. */
 export type ValueAt = (path: string) => string | number | undefined;
 
 /**
- * Numbers and words of a plan by the paths that `explain` takes; its rollout is worked out when first asked for. Undefined
- * where the plan has none there, as the members of an etcd that has no nodes of its own.
+ * Returns a function that reads a plan's values by explanation path. The rollout is computed on first use. The function
+ * returns `undefined` for a missing value, such as the node count of dedicated etcd in a plan without it.
  */
 export function valuesByPath(plan: Plan, catalog: Catalog): ValueAt {
-  const rolledOut = memoize(() => ({rollout: rollout(plan, catalog)}));
+  const getRollout = memoize(() => ({rollout: rollout(plan, catalog)}));
   return (path) => {
     const keys = path.split(".");
     const condition = keys[0] === "bill" && keys[1]?.includes("=") ? keys[1] : undefined;
-    if (!condition) return valueIn(keys[0] === "rollout" ? rolledOut() : plan, keys);
-    const terms = filterBillLines(plan.bill, condition).map((line) => valueIn(line, keys.slice(2)));
+    if (!condition) return readValue(keys[0] === "rollout" ? getRollout() : plan, keys);
+
+    const terms = filterBillLines(plan.bill, condition).map((line) => readValue(line, keys.slice(2)));
     const numbers = terms.filter((term) => typeof term === "number");
     return numbers.length ? numbers.reduce((sum, term) => sum + term, 0) : undefined;
   };
 }
 
-function valueIn(from: unknown, keys: readonly string[]): string | number | undefined {
+function readValue(root: unknown, keys: readonly string[]): string | number | undefined {
   try {
-    const at = walk(from, keys, "");
-    const value = typeof at === "object" && at !== null && "metric" in at && "value" in at ? at.value : at;
+    const node = walk(root, keys, "");
+    const value = typeof node === "object" && node !== null && "metric" in node && "value" in node ? node.value : node;
     return typeof value === "number" || typeof value === "string" ? value : undefined;
   } catch {
     return undefined; // this plan has no such line, target or limit

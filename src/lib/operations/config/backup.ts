@@ -1,3 +1,5 @@
+// Generates the backup and restore scripts for a management cluster, and their README.
+
 import {configRuleRow, fileIn} from "../../catalog/flags.js";
 import {compareVersions} from "../../catalog/versions.js";
 import {ruleRow} from "../../model/catalog-lookup.js";
@@ -14,27 +16,31 @@ import {
 import {shippedManagers} from "./providers.js";
 import {renderTextTemplate, scriptFile} from "./yaml.js";
 
-/** So few clusters are compared with their objects by eye. */
-const areFew = (context: FleetContext) =>
+/** Returns whether the fleet is small enough to verify a restore manually, without the comparison script. */
+const isVerifiedManually = (context: FleetContext) =>
   isSmall(context) && context.plan.scenario.clusters <= ruleRow(context.catalog, "small-fleet-clusters").value;
 
-export function backupFiles(context: FleetContext, compares = !areFew(context)): ConfigFile[] {
+/** Generates the files in backup/. The script that verifies a restore is omitted by default for very small fleets. */
+export function backupFiles(context: FleetContext, includeComparison = !isVerifiedManually(context)): ConfigFile[] {
   const namespaces = `(${clusterNamespaces(context).join(" ")})`;
   return [
-    backupReadme(context, compares),
+    generateBackupReadme(context, includeComparison),
     scriptFile("backup/clusters.sh", context, {planned: {left: namespaces}}),
-    scriptFile("backup/hold-managers.sh", context, {planned: {leases: bashList(leasesOf(context))}}),
-    ...(compares ? [scriptFile("backup/compare-clusters.sh", context, {planned: {namespaces}})] : []),
-    ...(context.plan.scenario.managedControlPlane ? [] : etcdBackup(context))
+    scriptFile("backup/hold-managers.sh", context, {planned: {leases: bashList(listLeases(context))}}),
+    ...(includeComparison ? [scriptFile("backup/compare-clusters.sh", context, {planned: {namespaces}})] : []),
+    ...(context.plan.scenario.managedControlPlane ? [] : generateEtcdBackup(context))
   ];
 }
 
-/** The program that restores a snapshot: etcdctl did until v3.4. Source: etcd, disaster recovery. */
+/** Returns the program that restores an etcd snapshot, which is etcdctl up to v3.4. Source: etcd, disaster recovery. */
 const restoreProgram = ({versions}: FleetContext) =>
   compareVersions(versions.etcd, "v3.5") < 0 ? "etcdctl" : "etcdutl";
 
-/** For an etcd that the cloud does not look after. Restored, all members form one new cluster, with revisions that no client has seen. */
-function etcdBackup(context: FleetContext): ConfigFile[] {
+/**
+ * Generates the snapshot and restore scripts for self-managed etcd. A restore forms a new cluster from all members, and
+ * bumps the revision beyond any that a client has seen.
+ */
+function generateEtcdBackup(context: FleetContext): ConfigFile[] {
   const {value, why, source} = configRuleRow(context, "restore-revisions");
   return [
     ...(hasStackedEtcd(context) ? [] : [scriptFile("backup/snapshot.sh", context)]),
@@ -45,31 +51,36 @@ function etcdBackup(context: FleetContext): ConfigFile[] {
   ];
 }
 
-/** Of the provider that installs charts. Source: cluster-api-addon-provider-helm v0.6.4, main.go. */
+/** The leader election lease of the Helm add-on provider. Source: cluster-api-addon-provider-helm v0.6.4, main.go. */
 const CHARTS_LEASE = "caaph-system/controller-leader-election-caaph";
 
 /**
- * Each lease as NAMESPACE/NAME: who holds it keeps a manager from reconciling while its webhooks go on, without which no
- * object of Cluster API can be changed. What serves the webhooks of shards reconciles nothing and needs no holding.
- * Source: client-go, tools/leaderelection.
+ * Returns the controllers' leader election leases as NAMESPACE/NAME.
+ *
+ * Holding a lease pauses reconciliation but keeps the webhooks running, which every change to a Cluster API object
+ * requires. The webhook-only instance in a sharded layout does not reconcile, so its lease is omitted. Source:
+ * client-go, tools/leaderelection.
  */
-function leasesOf(context: FleetContext): string[] {
-  const ofShards = shardNumbers(context).map(managerNamespace);
-  const ofManagers = shippedManagers(context).flatMap(({row}) => [
-    ...(row.shardable && ofShards.length ? ofShards : [row.namespace]).map((namespace) => `${namespace}/${row.lease}`),
+function listLeases(context: FleetContext): string[] {
+  const shardNamespaces = shardNumbers(context).map(managerNamespace);
+  const controllerLeases = shippedManagers(context).flatMap(({row}) => [
+    ...(row.shardable && shardNamespaces.length ? shardNamespaces : [row.namespace]).map(
+      (namespace) => `${namespace}/${row.lease}`
+    ),
     ...row.otherLeases
   ]);
   const hasCharts = addonsOf(context).some(({by}) => by === "HelmChartProxy");
-  return [...ofManagers, ...(hasCharts ? [CHARTS_LEASE] : [])];
+  return [...controllerLeases, ...(hasCharts ? [CHARTS_LEASE] : [])];
 }
 
 /**
- * Clusters are compared before managers work: the one for control planes removes members of etcd that have no Machine.
- * Machines and nodes bear the same provider ID. Source: Cluster API, reconcileEtcdMembers; its book, contracts.
+ * Generates the restore instructions. Clusters must be compared, by the provider ID that Machines and nodes share,
+ * before the controllers resume, because the control plane controller removes etcd members that have no Machine.
+ * Source: Cluster API, reconcileEtcdMembers; the Cluster API book, contracts.
  */
-function backupReadme(context: FleetContext, compares: boolean): ConfigFile {
-  const places = {
-    compares,
+function generateBackupReadme(context: FleetContext, includeComparison: boolean): ConfigFile {
+  const params = {
+    compares: includeComparison,
     hasHosts: context.versions.bmo,
     own: !context.plan.scenario.managedControlPlane,
     stacked: hasStackedEtcd(context),
@@ -79,7 +90,7 @@ function backupReadme(context: FleetContext, compares: boolean): ConfigFile {
   };
   return configFile({
     path: "backup/README.md",
-    text: renderTextTemplate(fileIn(context.tables.scripts, "backup/README.md"), places),
+    text: renderTextTemplate(fileIn(context.tables.scripts, "backup/README.md"), params),
     about: "What is backed up, how to restore it and how to test a restore."
   });
 }

@@ -1,3 +1,5 @@
+// Generates the files that create the first management cluster with Cluster API, starting from a kind cluster.
+
 import {max, sum} from "d3-array";
 import {addonsOf} from "./clusters/addons.js";
 import {type ClusterSize, MANAGEMENT_SIZE} from "./clusters/sizes.js";
@@ -9,54 +11,72 @@ import {hasTemplates} from "./providers.js";
 import {clusterApi} from "./versions.js";
 import {namesIn, objectsOf, scriptFile} from "./yaml.js";
 
-/** The machines of the largest management cluster as a control plane and one group of workers, each of the size of its largest. */
-export function managementMachines(context: FleetContext) {
-  const all = managementLines(context);
-  const control = all.filter(({role}) => role === "control-plane");
-  const workers = all.filter((line) => !control.includes(line));
-  const most = (lines: typeof all, of: "vcpu" | "memoryGiB" | "storageGB") =>
-    max(lines.length ? lines : all, (line) => line[of].plan) ?? 0;
+/** The template parameters for the node counts and node sizes of a management cluster. */
+type ManagementMachineParams = Record<
+  `${"control" | "worker"}${"Count" | "Vcpu" | "Cores" | "GiB" | "MiB"}` | "mostVcpu" | "mostGiB" | "diskGB",
+  number
+>;
+
+/**
+ * Describes the largest management cluster as a control plane and one worker group. Every node in a group gets the size
+ * of that group's largest node.
+ */
+export function managementMachines(context: FleetContext): ManagementMachineParams {
+  const allLines = managementLines(context);
+  const control = allLines.filter(({role}) => role === "control-plane");
+  const workers = allLines.filter((line) => !control.includes(line));
+  const largest = (lines: typeof allLines, resource: "vcpu" | "memoryGiB" | "storageGB") =>
+    max(lines.length ? lines : allLines, (line) => line[resource].plan) ?? 0;
+
   return {
     controlCount: sum(control, ({nodes}) => nodes.plan),
-    controlVcpu: most(control, "vcpu"),
-    controlCores: Math.ceil(most(control, "vcpu") / 2),
-    controlGiB: most(control, "memoryGiB"),
-    controlMiB: 1_024 * most(control, "memoryGiB"),
+    controlVcpu: largest(control, "vcpu"),
+    controlCores: Math.ceil(largest(control, "vcpu") / 2),
+    controlGiB: largest(control, "memoryGiB"),
+    controlMiB: 1_024 * largest(control, "memoryGiB"),
     workerCount: sum(workers, ({nodes}) => nodes.plan),
-    workerVcpu: most(workers, "vcpu"),
-    workerCores: Math.ceil(most(workers, "vcpu") / 2),
-    workerGiB: most(workers, "memoryGiB"),
-    workerMiB: 1_024 * most(workers, "memoryGiB"),
-    mostVcpu: most(all, "vcpu"),
-    mostGiB: most(all, "memoryGiB"),
-    diskGB: most(control, "storageGB")
+    workerVcpu: largest(workers, "vcpu"),
+    workerCores: Math.ceil(largest(workers, "vcpu") / 2),
+    workerGiB: largest(workers, "memoryGiB"),
+    workerMiB: 1_024 * largest(workers, "memoryGiB"),
+    mostVcpu: largest(allLines, "vcpu"),
+    mostGiB: largest(allLines, "memoryGiB"),
+    diskGB: largest(control, "storageGB")
   };
 }
 
-/** Undefined where Cluster API cannot make it: clusterctl moves nothing to shards, and a template has no etcd apart. */
+/**
+ * Returns the size of the management cluster to bootstrap, or `undefined` if Cluster API cannot create it. For example,
+ * clusterctl cannot move objects to shards, and provider templates do not support external etcd.
+ */
 export function managementSize(context: FleetContext): ClusterSize | undefined {
   const {controlCount: controlPlaneMachines, workerCount} = managementMachines(context);
   const size = {id: MANAGEMENT_SIZE, title: "a management cluster", controlPlaneMachines, workers: [workerCount]};
   const {management, scenario} = context.plan;
-  const isSized = context.tables.objects.some(({id}) => id === `bootstrap/${scenario.provider}`);
-  const isPlain = !installerOf(context) && hasStackedEtcd(context) && management.shards === 1 && hasTemplates(context);
-  return isSized && isPlain && upstreamOf(size, context) ? {...size, values: []} : undefined;
+  const hasSizePatches = context.tables.objects.some(({id}) => id === `bootstrap/${scenario.provider}`);
+
+  const isSupported =
+    !installerOf(context) && hasStackedEtcd(context) && management.shards === 1 && hasTemplates(context);
+  return hasSizePatches && isSupported && upstreamOf(size, context) ? {...size, values: []} : undefined;
 }
 
-/** The provider's template with the machines and flags of the plan, and the script that goes the way from kind. */
+/**
+ * Generates the bootstrap script, and the patches that apply the planned nodes and flags to the provider's template.
+ */
 export function bootstrapFiles(context: FleetContext): ConfigFile[] {
   const size = managementSize(context);
   if (!size) return [];
   const {plan, tables} = context;
   const machines = managementMachines(context);
   const values = stackedSettings(context);
-  const {controllerManagerArgs: ofProvider, storage, manager} = infrastructureOf(context) ?? {};
+  const {controllerManagerArgs: providerArgs, storage, manager} = infrastructureOf(context) ?? {};
   const flags = [...new Set(["v1beta1", clusterApi(context).version])].flatMap((api) =>
-    objectsOf(tables, "bootstrap", {...machines, ...extraArguments(values, api !== "v1beta1", ofProvider), api})
+    objectsOf(tables, "bootstrap", {...machines, ...extraArguments(values, api !== "v1beta1", providerArgs), api})
   );
   const sizes = objectsOf(tables, `bootstrap/${plan.scenario.provider}`, machines);
+
   const hasTypes = namesIn(JSON.stringify(sizes)).length > 0;
-  const places = {
+  const params = {
     ...machines,
     hasTypes,
     size: size.id,
@@ -67,8 +87,9 @@ export function bootstrapFiles(context: FleetContext): ConfigFile[] {
     parameters: JSON.stringify(storage?.parameters ?? {}),
     keysOfKind: manager?.keysOfKind
   };
+
   return [
-    scriptFile("management.sh", context, {places, values}),
+    scriptFile("management.sh", context, {places: params, values}),
     ...upstreamFiles(context, [size], [...flags, ...sizes])
   ];
 }

@@ -1,29 +1,34 @@
+// Defines a generated configuration file and the settings that it contains.
+
 import type {ConfigComponent} from "../../catalog/flags.js";
 
-/** Its values are those that it was made of, and those left out because the version already has them. */
+/** A generated manifest, script or document, with the settings that went into it. */
 export interface ConfigFile {
-  /** Where it goes below the output folder, such as controllers/kustomization.yaml. */
+  /** The path relative to the output directory, such as controllers/kustomization.yaml. */
   readonly path: string;
   readonly language: (typeof languages)[keyof typeof languages];
   readonly text: string;
-  /** What it is and how it is applied, in a sentence or two. */
+  /** A short description of the file and how to apply it. */
   readonly about: string;
+  /** The settings in the file, including those omitted from its text because they equal the default. */
   readonly values: readonly ConfigValue[];
   /** Whether only the owner may read the file, because it can contain secrets. */
   readonly isPrivate?: boolean;
 }
 
-/** By the ending of the file's name. */
+/** Maps file extensions to languages. */
 const languages = {yaml: "yaml", sh: "shell", json: "json", md: "markdown"} as const;
 
 type NewFile = Pick<ConfigFile, "path" | "text" | "about"> & Partial<Pick<ConfigFile, "values">>;
 
+/** Creates a generated file, and derives its language from the file extension. */
 export function configFile({path, text, about, values = []}: NewFile): ConfigFile {
-  const ending = path.slice(path.lastIndexOf(".") + 1) as keyof typeof languages;
-  return {path, language: languages[ending], text, about, values};
+  const extension = path.slice(path.lastIndexOf(".") + 1) as keyof typeof languages;
+  return {path, language: languages[extension], text, about, values};
 }
 
-export const joinedFile = (path: string, about: string, files: readonly ConfigFile[]) =>
+/** Concatenates YAML files into one multi-document file. */
+export const joinedFile = (path: string, about: string, files: readonly ConfigFile[]): ConfigFile =>
   configFile({
     path,
     about,
@@ -31,7 +36,7 @@ export const joinedFile = (path: string, about: string, files: readonly ConfigFi
     values: files.flatMap(({values}) => values)
   });
 
-/** A script of data/scripts, with the values of the plan in the lines that begin with their names. */
+/** Replaces the value in each variable's first assignment in a shell script. Throws if a variable is not assigned. */
 export function withPlanned(script: string, values: Readonly<Record<string, string | number>>): string {
   return Object.entries(values).reduce((text, [name, value]) => {
     const line = new RegExp(`^${name}=(?:\\([^)]*\\)|.*)$`, "m");
@@ -40,28 +45,28 @@ export function withPlanned(script: string, values: Readonly<Record<string, stri
   }, script);
 }
 
-export const bashList = (words: readonly string[]) => `(${words.map((word) => `\n  ${word}`).join("")}\n)`;
+export const bashList = (words: readonly string[]): string => `(${words.map((word) => `\n  ${word}`).join("")}\n)`;
 
-/** A flag or field with the value this plan asks for, held against the default of the version. */
+/** A flag or field with its planned value, its default in the target version, and the reason for the value. */
 export interface ConfigValue {
-  /** The flag with its dashes, or the path of the field: --kube-api-qps, spec.limited.nominalConcurrencyShares. */
+  /** The flag or field path, such as --kube-api-qps or spec.limited.nominalConcurrencyShares. */
   readonly name: string;
   readonly component: ConfigComponent;
-  /** The Deployment it is of, where several have a value of the same name. */
+  /** The Deployment or object that the setting belongs to, if several have a setting with this name. */
   readonly of?: string;
   readonly value: string | number | boolean;
   readonly default: string | number | boolean | null;
-  /** A value that is the default already is left out of the file's text. */
+  /** Whether the value equals the default, in which case the file's text omits it. */
   readonly isDefault: boolean;
-  /** The formula with its values put in, or the reason. */
+  /** The reason for the value, which may include the formula with its operands. */
   readonly why: string;
-  /** An id of sources.csv. */
+  /** The id of the value's source in sources.csv. */
   readonly source: string;
-  /** A path that explain() follows, where the value stands in the plan. */
+  /** The explanation path of the value, if the value appears in the plan. */
   readonly explain?: string;
 }
 
-/** A value that no version has a default for. */
+/** Creates a setting that has no default in any version, such as an alert threshold. */
 export const plannedValue = ({
   name,
   component,

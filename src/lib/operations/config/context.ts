@@ -1,3 +1,5 @@
+// Defines the inputs for generating configuration, and derives the facts and names that several generators share.
+
 import {range} from "d3-array";
 import {configRule} from "../../catalog/flags.js";
 import type {Catalog, ConfigTables, Operations} from "../../catalog/tables.js";
@@ -8,151 +10,182 @@ import {kindsOf, limitRowOf} from "../../sizing/base/context.js";
 import {fullestType} from "../../sizing/cluster/limit-usage.js";
 import {platformIdOf} from "../../sizing/demand/platform.js";
 
+/** The plan, data tables and component versions that configuration files are generated from. */
 export interface ConfigContext {
   readonly plan: Plan;
   readonly catalog: Catalog;
   readonly tables: ConfigTables;
   readonly versions: ConfigVersions;
-  /** What every object of data/manifests gets beside its own labels. */
+  /** Extra labels to add to every object rendered from data/manifests. */
   readonly labels?: Readonly<Record<string, string>>;
   /** The user's addresses by their variable in values.sh. Manifests get placeholders for a variable that is absent. */
   readonly addresses?: ReadonlyMap<string, readonly string[]>;
 }
 
-/** The versions that configuration is generated for, minors or patches; a provider without known versions has "". */
+/**
+ * The minor or patch versions to generate configuration for. `provider` is "" if the catalog has no versions for it.
+ */
 export interface ConfigVersions {
   readonly capi: string;
   readonly provider: string;
   readonly etcd: string;
   readonly kubernetes: string;
-  /** Whose version `provider` is; any provider's where it is not given. */
+  /**
+   * The infrastructure controller that `provider` is the version of. If omitted, the version applies to any provider.
+   */
   readonly infrastructure?: CapiComponent;
-  /** The Bare Metal Operator beside CAPM3. */
+  /** The version of the Bare Metal Operator, which runs alongside CAPM3. */
   readonly bmo?: string;
-  /** The newest that the catalogue has, unless given. */
+  /** The Thanos version, which defaults to the newest in the catalog. */
   readonly thanos?: string;
   readonly stateMetrics?: string;
 }
 
+/** The inputs for generating all of a fleet's files, including its alerts and dashboard. */
 export interface FleetContext extends ConfigContext {
   readonly operations: Pick<Operations, "alerts" | "queries">;
-  /** What a fleet that grows asks one to do, and when. */
+  /** The dated actions that fleet growth requires, as sentences for the README. */
   readonly actions?: readonly string[];
 }
 
-export const platformSetupOf = ({plan, tables}: Pick<ConfigContext, "plan" | "tables">) =>
+type PlatformSetup = ConfigTables["platformSetups"][number];
+
+/** Returns the setup instructions for the plan's platform, or `undefined` if it needs none. */
+export const platformSetupOf = ({plan, tables}: Pick<ConfigContext, "plan" | "tables">): PlatformSetup | undefined =>
   tables.platformSetups.find(({id}) => id === platformIdOf(plan.scenario));
 
-/** Of a platform that comes with Cluster API and makes the management cluster itself: what it brings is left to it. */
-export const installerOf = (context: Pick<ConfigContext, "plan" | "tables">) => platformSetupOf(context)?.installer;
+/**
+ * Returns the installer of a platform, such as NKP, that bundles Cluster API and creates the management cluster itself.
+ * Returns `undefined` for other platforms. No files are generated for what an installer provides.
+ */
+export const installerOf = (context: Pick<ConfigContext, "plan" | "tables">): PlatformSetup["installer"] =>
+  platformSetupOf(context)?.installer;
 
-export const managementLines = ({plan}: Pick<ConfigContext, "plan">) =>
+/** Returns the BOM lines of the largest management cluster that have at least one node. */
+export const managementLines = ({plan}: Pick<ConfigContext, "plan">): Plan["bill"][number][] =>
   plan.bill.filter((line) => line.managementCluster === plan.ladder.largestManagementCluster && line.nodes.plan > 0);
 
-export function largestDemand({plan}: Pick<ConfigContext, "plan">) {
+/** Returns the estimated demand of the largest management cluster. Throws if the plan has none. */
+export function largestDemand({plan}: Pick<ConfigContext, "plan">): Plan["demand"]["managementClusters"][number] {
   const {largestManagementCluster: id} = plan.ladder;
   const demand = largestClusterDemand(plan);
   if (!demand) throw new Error(`the plan has no management cluster ${id}`);
   return demand;
 }
 
-/** A fleet that is far from what tuned managers and the alerts on scale are for. */
-export const isSmall = (context: Pick<ConfigContext, "plan" | "tables">) =>
+/** Returns whether the fleet is too small to need controller tuning or the alerts for large fleets. */
+export const isSmall = (context: Pick<ConfigContext, "plan" | "tables">): boolean =>
   context.plan.scenario.machines <= configRule(context, "small-fleet") && !context.plan.scenario.centraliseMetrics;
 
-const CLUSTERS = "fleet-clusters";
+const DEFAULT_NAMESPACE = "fleet-clusters";
 
-/** That of an installer, one for each shard, or as many as keep the objects of a type below what Kubernetes advises for a namespace. */
+/**
+ * Returns the namespaces for workload cluster objects: the installer's namespace and one per shard, if any. Otherwise,
+ * returns enough namespaces to keep each resource type within the Kubernetes recommendation per namespace.
+ */
 export function clusterNamespaces(context: Pick<ConfigContext, "plan" | "catalog" | "tables">): string[] {
   const shards = shardNumbers(context).map(shardNamespace);
   const installer = installerOf(context);
   if (installer) return [installer.namespace, ...shards];
   if (shards.length) return shards;
-  const count = namespacesFor(context);
-  return count > 1 ? range(1, count + 1).map((number) => `${CLUSTERS}-${number}`) : [CLUSTERS];
+  const count = countNamespaces(context);
+  return count > 1 ? range(1, count + 1).map((number) => `${DEFAULT_NAMESPACE}-${number}`) : [DEFAULT_NAMESPACE];
 }
 
-/** From 1 on; none where one instance of each manager does all. */
-export const shardNumbers = ({plan}: Pick<ConfigContext, "plan">) =>
+/** Returns the controller shard numbers, starting at 1, or an empty list if the controllers are not sharded. */
+export const shardNumbers = ({plan}: Pick<ConfigContext, "plan">): number[] =>
   plan.management.shards > 1 ? range(1, plan.management.shards + 1) : [];
 
-function namespacesFor({plan, catalog}: Pick<ConfigContext, "plan" | "catalog">): number {
+function countNamespaces({plan, catalog}: Pick<ConfigContext, "plan" | "catalog">): number {
   const load = largestDemand({plan});
-  const most = {
+  const limits = {
     count: limitRowOf("objects-per-namespace", catalog).value,
     megabytes: limitRowOf("bytes-per-namespace", catalog).value
   };
-  const {by, all} = evaluateAsNumbers(() => fullestType(load, most, kindsOf(catalog, plan.scenario.provider)));
-  return Math.min(load.clusters, Math.ceil(all / most[by])); // a cluster is in one of them
+  const {by, all} = evaluateAsNumbers(() => fullestType(load, limits, kindsOf(catalog, plan.scenario.provider)));
+  // A cluster cannot span namespaces.
+  return Math.min(load.clusters, Math.ceil(all / limits[by]));
 }
 
-export const shardNamespace = (shard: number) => `capi-shard-${shard}`;
+/** Returns the namespace that holds the workload clusters of a shard. */
+export const shardNamespace = (shard: number): string => `capi-shard-${shard}`;
 
-export const managerNamespace = (shard: number) => `${shardNamespace(shard)}-system`;
+/** Returns the namespace that the controllers of a shard run in. */
+export const managerNamespace = (shard: number): string => `${shardNamespace(shard)}-system`;
 
-/** What the names of a shard's managers, roles and service accounts end in. */
-export const nameSuffix = (shard: number) => `-shard-${shard}`;
+/** Returns the suffix for the names of a shard's controllers, roles and service accounts. */
+export const nameSuffix = (shard: number): string => `-shard-${shard}`;
 
-export type Site = ReturnType<typeof sitesOf>[number];
+/** A management cluster with its region and its directory in the generated files. */
+export interface Site {
+  id: string;
+  region: string;
+  regionSlug: string;
+  /** The directory for this management cluster's files, such as regions/eu-west/mc1. */
+  path: string;
+  /** The number of workload clusters that it manages. */
+  clusters: number;
+}
 
-export function sitesOf(plan: Pick<Plan, "demand">) {
+/** Returns each management cluster with its region and output directory. */
+export function sitesOf(plan: Pick<Plan, "demand">): Site[] {
   const regions = [...new Set(allManaged(plan).map(({region}) => region))];
-  const named = new Map(slugs(regions).map((name, index) => [regions[index], name]));
+  const regionSlugs = new Map(slugs(regions).map((name, index) => [regions[index], name]));
   return allManaged(plan).map(({id, region, clusters}) => {
-    const regionSlug = named.get(region) ?? slug(region);
+    const regionSlug = regionSlugs.get(region) ?? slug(region);
     return {id, region, regionSlug, path: `regions/${regionSlug}/${slug(id)}`, clusters};
   });
 }
 
 /**
- * A name as Kubernetes and file systems take it: lower-case letters, digits and dashes, 40 characters at most. Letters
- * that Latin has not are written by their numbers in Unicode: 本番 is u672c-u756a.
+ * Converts a name to at most 40 lowercase letters, digits and dashes, which Kubernetes and file systems accept.
+ * Non-Latin letters become their Unicode code points, so 本番 becomes u672c-u756a.
  */
 export function slug(name: string): string {
-  const plain = [...name.normalize("NFC")]
-    .map(plainLetter)
+  const ascii = [...name.normalize("NFC")]
+    .map(transliterate)
     .join("")
     .replace(/-+/g, "-")
     .replace(/^-/, "")
     .slice(0, 40)
     .replace(/-$/, "");
-  return plain || "unnamed";
+  return ascii || "unnamed";
 }
 
-function plainLetter(letter: string): string {
-  const plain = letter
+function transliterate(letter: string): string {
+  const ascii = letter
     .normalize("NFKD")
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, "-");
-  const isOther = plain === "-" && /(?!\p{Script=Latin})[\p{L}\p{M}\p{N}]/u.test(letter);
-  return isOther ? `-u${letter.codePointAt(0)?.toString(16)}-` : plain;
+  const isNonLatin = ascii === "-" && /(?!\p{Script=Latin})[\p{L}\p{M}\p{N}]/u.test(letter);
+  return isNonLatin ? `-u${letter.codePointAt(0)?.toString(16)}-` : ascii;
 }
 
-/** Slugs in the order of the names, none of them among those that are taken; the second of two alike gets a number. */
+/** Converts names to slugs, and appends a number to any slug that is reserved or repeats an earlier one. */
 export function slugs(names: readonly string[], reserved: readonly string[] = []): string[] {
   const taken = new Set(reserved);
   return names.map((name) => {
-    const plain = slug(name);
-    let unique = plain;
-    for (let number = 2; taken.has(unique); number++) unique = `${plain}-${number}`;
+    const ascii = slug(name);
+    let unique = ascii;
+    for (let number = 2; taken.has(unique); number++) unique = `${ascii}-${number}`;
     taken.add(unique);
     return unique;
   });
 }
 
-/** The label that tells management clusters apart, which each Prometheus gives its samples. */
+/** Each Prometheus adds this label to its samples to identify its management cluster. */
 export const CLUSTER_LABEL = "management_cluster";
 
-/** A name that clusterctl or envsubst fills in: ${NAME}. */
-export const variable = (name: string) => `\${${name}}`;
+/** Formats a name as `${NAME}`, for clusterctl or envsubst to substitute. */
+export const variable = (name: string): string => `\${${name}}`;
 
-/** A number as it stands in a formula: six digits at most. */
-export const sixDigits = (value: number) => String(Number(value.toPrecision(6)));
+/** Formats a number with at most six significant digits, for display in a formula. */
+export const sixDigits = (value: number): string => String(Number(value.toPrecision(6)));
 
-/** Where etcd serves its metrics and nothing else: the port of kubeadm. */
+/** kubeadm configures etcd to serve only metrics on this port. */
 export const ETCD_METRICS_PORT = 2381;
 
-/** The file by which the Prometheus of a management cluster reads an etcd outside of it. */
+/** The name of the manifest that configures Prometheus to scrape external etcd. */
 export const ETCD_METRICS = "etcd-metrics.yaml";
 
 export function hasStackedEtcd({plan}: Pick<ConfigContext, "plan">): boolean {
@@ -161,11 +194,11 @@ export function hasStackedEtcd({plan}: Pick<ConfigContext, "plan">): boolean {
   );
 }
 
-/** Whether etcd runs on machines of its own, where no monitor of pods or Services finds it. */
-export const hasOwnEtcd = (context: Pick<ConfigContext, "plan">) =>
+/** Returns whether etcd runs on dedicated machines, where a PodMonitor or ServiceMonitor cannot discover it. */
+export const hasOwnEtcd = (context: Pick<ConfigContext, "plan">): boolean =>
   !context.plan.scenario.managedControlPlane && !hasStackedEtcd(context);
 
-/** A name to put an address in for each member of a management cluster's etcd, wherever they run. */
+/** Returns a placeholder host name for each etcd member of a management cluster, whether stacked or external. */
 export function memberHosts({plan}: Pick<ConfigContext, "plan">, id: string): string[] {
   const line = plan.bill.find(({hostsEtcd, managementCluster}) => hostsEtcd && managementCluster === id);
   if (!line) throw new Error(`the BOM has no etcd nodes for ${id}`);

@@ -1,3 +1,5 @@
+// Selects and assembles the configuration files for a plan, adds their headers, and compares them with existing files.
+
 import {formatLink, withPageParameters} from "../../scenario/link.js";
 import {usesThanos} from "../../sizing/fleet/size-fleet.js";
 import {formatCount} from "../../text/format.js";
@@ -40,25 +42,25 @@ import {findVariables, type ShellVariable, setupScripts} from "./setup.js";
 import {formatVersions} from "./versions.js";
 import {manifestFile, scriptFile} from "./yaml.js";
 
-type Writer = (context: FleetContext) => ConfigFile[];
+type FileGenerator = (context: FleetContext) => ConfigFile[];
 
 const isSharded = ({plan}: FleetContext) => plan.management.shards > 1;
 
-/** What only who runs a control plane can set: a cloud sets it itself. */
-const ofControlPlane =
-  (write: Writer): Writer =>
+/** Wraps a generator so that it produces no files for a managed control plane, which the user cannot configure. */
+const unlessManagedControlPlane =
+  (generate: FileGenerator): FileGenerator =>
   (context) =>
-    context.plan.scenario.managedControlPlane ? [] : write(context);
+    context.plan.scenario.managedControlPlane ? [] : generate(context);
 
-const writers: Readonly<Record<PartName, Writer>> = {
+const generators: Readonly<Record<PartName, FileGenerator>> = {
   bootstrap: bootstrapFiles,
-  "external-etcd": ofControlPlane((context) => [
+  "external-etcd": unlessManagedControlPlane((context) => [
     kubeadmFile("external", context),
     ...etcdFiles(context),
     ...etcdMetricsFiles(context)
   ]),
-  kubeadm: ofControlPlane((context) => [kubeadmFile("stacked", context)]),
-  patches: ofControlPlane((context) => [
+  kubeadm: unlessManagedControlPlane((context) => [kubeadmFile("stacked", context)]),
+  patches: unlessManagedControlPlane((context) => [
     ...kubeadmPatches(context),
     schedulerFile(context),
     etcdMaintenance(context),
@@ -93,59 +95,72 @@ const writers: Readonly<Record<PartName, Writer>> = {
   monitors: (context) => [...monitoringFiles(context), ...(installerOf(context) ? stackFiles(context) : [])]
 };
 
-const clusterFiles: Writer = (context) => [
+const clusterFiles: FileGenerator = (context) => [
   ...withCredentials(clusterTemplates(context, sizesOfOurs(context)), context),
   ...sharedFiles(context),
   ...upstreamFiles(context),
   ...addonFiles(context)
 ];
 
-/** What the plan takes beside the README and the scripts that apply it. An installer brings most of it itself. */
-function plannedFiles(context: FleetContext): ConfigFile[] {
+/**
+ * Generates the files that the plan requires, other than the README and setup scripts. A platform installer replaces
+ * most of them.
+ */
+function generateRequiredFiles(context: FleetContext): ConfigFile[] {
   if (installerOf(context)) return [managementObjects(context), ...backupFiles(context)];
   const delivery = platformSetupOf(context)?.delivery?.file;
   return [
     managementObjects(context),
-    ...(isSharded(context) ? [...kustomizeFiles(context), ...writers.shards(context)] : plannedPatches(context)),
-    ...(hasOwnEtcd(context) ? writers["external-etcd"](context) : []),
-    ...(hasStackedEtcd(context) ? writers.kubeadm(context) : []),
+    ...(isSharded(context) ? [...kustomizeFiles(context), ...generators.shards(context)] : plannedPatches(context)),
+    ...(hasOwnEtcd(context) ? generators["external-etcd"](context) : []),
+    ...(hasStackedEtcd(context) ? generators.kubeadm(context) : []),
     ...memoryLimits(context),
     ...stackFiles(context),
-    ...writers.thanos(context),
+    ...generators.thanos(context),
     ...clusterFiles(context),
     ...(delivery ? [deliveryFile(delivery, context)] : []),
     ...backupFiles(context)
   ];
 }
 
-/** What a plan needs, and the parts that somebody names. Of two files with one path the later counts. */
-export function filesFor(context: FleetContext, wanted: readonly string[] = []): ConfigFile[] {
-  const added = parts.map(({name}) => name).filter((name) => wanted.includes(name) || wanted.includes("all"));
-  const planned = plannedFiles(context);
+/**
+ * Generates the files that a plan requires, plus the requested optional groups. If two files share a path, the later
+ * one wins.
+ */
+export function filesFor(context: FleetContext, requestedGroups: readonly string[] = []): ConfigFile[] {
+  const added = parts
+    .map(({name}) => name)
+    .filter((name) => requestedGroups.includes(name) || requestedGroups.includes("all"));
+  const planned = generateRequiredFiles(context);
   const variables = context.addresses ? listVariables(context) : findVariables(planned, context);
   const all = [
     ...setupScripts(variables, added, context),
     ...planned,
-    ...added.flatMap((name) => writers[name](context))
+    ...added.flatMap((name) => generators[name](context))
   ];
+
   const files = new Map(all.map((file) => [file.path, file]));
   return [readme(new Set(files.keys()), context), ...[...files.values()].map((file) => withHeader(file, context))];
 }
 
 /** Returns the variables of variables.sh. Any variable inside the user's own addresses is not among them. */
 export function listVariables(context: FleetContext): ShellVariable[] {
-  return findVariables(plannedFiles({...context, addresses: new Map()}), context);
+  return findVariables(generateRequiredFiles({...context, addresses: new Map()}), context);
 }
 
-/** The parts that a folder was written with, each by most of its files: some belong to two parts. */
+/**
+ * Returns the optional file groups that a directory contains. A group counts if more than half of its files exist,
+ * because some files belong to two groups.
+ */
 export function partsIn(paths: Pick<ReadonlySet<string>, "has">, context: FleetContext): PartName[] {
-  const planned = new Set(plannedFiles(context).map(({path}) => path));
-  const more = (name: PartName) => writers[name](context).filter(({path}) => !planned.has(path));
-  const isThere = (files: readonly ConfigFile[]) => 2 * files.filter(({path}) => paths.has(path)).length > files.length;
-  return parts.map(({name}) => name).filter((name) => isThere(more(name)));
+  const planned = new Set(generateRequiredFiles(context).map(({path}) => path));
+  const extraFiles = (name: PartName) => generators[name](context).filter(({path}) => !planned.has(path));
+  const mostlyExist = (files: readonly ConfigFile[]) =>
+    2 * files.filter(({path}) => paths.has(path)).length > files.length;
+  return parts.map(({name}) => name).filter((name) => mostlyExist(extraFiles(name)));
 }
 
-const WIDTH = 116;
+const HEADER_WIDTH = 116;
 const ORIGIN = "Generated by Headroom for ";
 
 /** Earlier versions started the header with this text. `--force` and `--diff` must still recognize their files. */
@@ -156,7 +171,7 @@ const isOrigin = (line: string): boolean => [ORIGIN, LEGACY_ORIGIN].some((origin
 /** Returns whether the text has the header of a generated manifest or script. */
 export const isGenerated = (text: string): boolean => text.split("\n").some(isOrigin);
 
-/** Comments on top say what the file is, how it is applied, and which plan it comes from. */
+/** Adds a comment header to a manifest or script, with its description and a link to the plan that generated it. */
 function withHeader(file: ConfigFile, {plan, catalog, tables, versions}: ConfigContext): ConfigFile {
   if (file.language !== "yaml" && file.language !== "shell") return file;
   const {scenario} = plan;
@@ -164,30 +179,36 @@ function withHeader(file: ConfigFile, {plan, catalog, tables, versions}: ConfigC
   const chosen = formatVersions(versions, tables, scenario.capiVersion);
   const link = withPageParameters(formatLink(scenario, catalog), chosen);
   const origin = `${ORIGIN}${fleet}: configuration${link}`;
-  const header = [...wrapped(file.about), origin].map((line) => `# ${line}\n`).join("");
+
+  const header = [...wrapLines(file.about), origin].map((line) => `# ${line}\n`).join("");
   const [first = "", ...rest] = file.text.split(/(?<=\n)/);
   const isScript = first.startsWith("#!");
   return {...file, text: isScript ? [first, header, ...rest].join("") : `${header}${file.text}`};
 }
 
-function wrapped(text: string): string[] {
+function wrapLines(text: string): string[] {
   const lines: string[] = [];
   for (const word of text.split(/\s+/)) {
     const line = lines.at(-1);
-    if (line !== undefined && line.length + 1 + word.length <= WIDTH) lines[lines.length - 1] = `${line} ${word}`;
+    if (line !== undefined && line.length + 1 + word.length <= HEADER_WIDTH)
+      lines[lines.length - 1] = `${line} ${word}`;
     else lines.push(word);
   }
   return lines;
 }
 
+/** The difference between a generated file and the file at the same path in an existing directory. */
 export interface FileChange {
   readonly path: string;
   readonly change: "new" | "gone" | "changed";
-  /** Lines that went and came; none of a file that is new or gone. */
+  /** The removed and added lines, prefixed with "- " or "+ ". The list is empty for a new or deleted file. */
   readonly lines: readonly string[];
 }
 
-/** Left out are the line with the link, which differs in every file, and files that somebody else put beside them. */
+/**
+ * Compares generated files with existing texts by path. It ignores the header's plan link, which changes with every
+ * plan, and files that the user added.
+ */
 export function fileChanges(before: ReadonlyMap<string, string>, files: readonly ConfigFile[]): FileChange[] {
   const paths = new Set(files.map(({path}) => path));
   const gone = [...before].filter(([path, text]) => !paths.has(path) && isGenerated(text));
@@ -195,7 +216,7 @@ export function fileChanges(before: ReadonlyMap<string, string>, files: readonly
     ...files.flatMap(({path, text}): FileChange[] => {
       const old = before.get(path);
       if (old === undefined) return [{path, change: "new", lines: []}];
-      const lines = changedLines(withoutOrigin(old), withoutOrigin(text));
+      const lines = diffLines(withoutOrigin(old), withoutOrigin(text));
       return lines.length ? [{path, change: "changed", lines}] : [];
     }),
     ...gone.map(([path]): FileChange => ({path, change: "gone", lines: []}))
@@ -208,27 +229,33 @@ const withoutOrigin = (text: string) =>
     .filter((line) => !isOrigin(line))
     .join("\n");
 
-/** The lines that two texts do not share, in their order: "- " before those of the first, "+ " before those of the second. */
-function changedLines(before: string, after: string): string[] {
-  const [old, now] = [before.split("\n"), after.split("\n")];
-  const shared = sharedLines(old, now);
+/** Returns a line diff of two texts, with "- " before removed lines and "+ " before added lines. */
+function diffLines(before: string, after: string): string[] {
+  const old = before.split("\n");
+  const now = after.split("\n");
+  const lcs = buildLcsTable(old, now);
   const lines: string[] = [];
-  let [left, right] = [0, 0];
+  let left = 0;
+  let right = 0;
+
   while (left < old.length || right < now.length) {
-    const down = shared[left + 1]?.[right] ?? -1;
-    const across = shared[left]?.[right + 1] ?? -1;
-    if (left < old.length && right < now.length && old[left] === now[right]) [left, right] = [left + 1, right + 1];
-    else if (left < old.length && down >= across) lines.push(`- ${old[left++]}`);
+    const down = lcs[left + 1]?.[right] ?? -1;
+    const across = lcs[left]?.[right + 1] ?? -1;
+    if (left < old.length && right < now.length && old[left] === now[right]) {
+      left++;
+      right++;
+    } else if (left < old.length && down >= across) lines.push(`- ${old[left++]}`);
     else lines.push(`+ ${now[right++]}`);
   }
   return lines;
 }
 
-/** How many lines the rests of both texts share, from each line of the first and of the second on. */
-function sharedLines(old: readonly string[], now: readonly string[]): readonly Uint32Array[] {
+/** Builds the table of longest common subsequence lengths for every pair of suffixes of two lists of lines. */
+function buildLcsTable(old: readonly string[], now: readonly string[]): readonly Uint32Array[] {
   const table = Array.from({length: old.length + 1}, () => new Uint32Array(now.length + 1));
   for (let left = old.length - 1; left >= 0; left--) {
-    const [row, below] = [table[left], table[left + 1]];
+    const row = table[left];
+    const below = table[left + 1];
     if (!row || !below) continue;
     for (let right = now.length - 1; right >= 0; right--)
       row[right] =

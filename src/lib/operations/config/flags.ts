@@ -1,3 +1,5 @@
+// Looks up flags, their defaults and their allowed values in the flag catalog, by component and version.
+
 import {group} from "d3-array";
 import type {Flag} from "../../catalog/flag-schemas.js";
 import type {ConfigComponent} from "../../catalog/flags.js";
@@ -11,7 +13,10 @@ import type {ConfigContext, ConfigVersions} from "./context.js";
 
 type Flags = Pick<ConfigTables, "flags">;
 
-/** The row of a flag or field at a version; a minor such as v1.7 stands for its newest patch. */
+/**
+ * Returns the catalog row of a flag or field, or `undefined` if the version lacks it. A minor version such as v1.7
+ * means its newest patch.
+ */
 export function flagOf(tables: Flags, component: ConfigComponent, name: string, version: string): Flag | undefined {
   return rowsOf(tables, component, name).find((flag) => isThere(flag, version));
 }
@@ -20,12 +25,13 @@ export function isKnown(tables: Flags, component: ConfigComponent, name: string,
   return flagOf(tables, component, name, version) !== undefined;
 }
 
+/** Returns a flag's catalog rows, one for each range of versions in which it exists. */
 export function rowsOf({flags}: Flags, component: ConfigComponent, name: string): readonly Flag[] {
-  return indexOf(flags).get(`${component} ${name}`) ?? [];
+  return indexFlags(flags).get(`${component} ${name}`) ?? [];
 }
 
-/** The spans of each flag, put together once for a table: a manifest can hold very many flags. */
-const indexOf = memoize((flags: Flags["flags"]) => group(flags, ({component, name}) => `${component} ${name}`));
+/** Indexes the catalog by component and flag name. It is memoized because a manifest can contain many flags. */
+const indexFlags = memoize((flags: Flags["flags"]) => group(flags, ({component, name}) => `${component} ${name}`));
 
 export function isDeprecated({deprecated}: Flag, version: string): boolean {
   return deprecated !== null && hasReached(version, deprecated);
@@ -35,21 +41,24 @@ export function isThere({since, removed}: Pick<Flag, "since" | "removed">, versi
   return hasReached(version, since) && (removed === null || !hasReached(version, removed));
 }
 
-type FlagRange = ConfigTables["flagRanges"][number];
+/** A constraint on a flag's value, either bounds or a list of choices, for a range of versions. */
+export type FlagRange = ConfigTables["flagRanges"][number];
 
-/** The bounds and choices of a flag at a version; where that is not known, those that all versions share. */
+/** Returns the constraints on a flag's value in a version. Without a version, returns only those that always apply. */
 export const rangesOf = (
   {component, name, version}: {component: ConfigComponent; name: string; version?: string | undefined},
   {flagRanges}: Pick<ConfigTables, "flagRanges">
-) => flagRanges.filter((row) => row.name === name && row.components.includes(component) && holdsAt(row, version));
+): FlagRange[] =>
+  flagRanges.filter((row) => row.name === name && row.components.includes(component) && appliesToVersion(row, version));
 
-function holdsAt({since, removed}: FlagRange, version: string | undefined): boolean {
+function appliesToVersion({since, removed}: FlagRange, version: string | undefined): boolean {
   if (version === undefined) return since === null && removed === null;
   return (since === null || hasReached(version, since)) && (removed === null || !hasReached(version, removed));
 }
 
 type FlagValue = string | number | boolean;
 
+/** Returns a flag's default in a version, or `null` if the flag does not exist there or has no default. */
 export function defaultOf(
   {catalog, tables}: {readonly catalog: Pick<Catalog, "capiDefaults">; readonly tables: ConfigTables},
   component: ConfigComponent,
@@ -57,40 +66,47 @@ export function defaultOf(
   version: string
 ): FlagValue | null {
   const flag = flagOf(tables, component, name, version);
-  return flag ? (managerDefault(flag, version, catalog) ?? typed(flag, changed(tables, flag, version))) : null;
+  return flag
+    ? (managerDefault(flag, version, catalog) ?? parseFlagValue(flag, findDefaultText(tables, flag, version)))
+    : null;
 }
 
-/** What capi/flag-defaults.csv has, in the unit that the flag is written in. */
+/** Returns a controller's default from capi/flag-defaults.csv with its unit suffix, or `null` if the table has none. */
 function managerDefault({component, name}: Flag, version: string, {capiDefaults}: Pick<Catalog, "capiDefaults">) {
-  const row = capiDefaults.find((one) => one.component === component && one.flag === name && appliesAt(one, version));
+  const row = capiDefaults.find(
+    (candidate) => candidate.component === component && candidate.flag === name && appliesAt(candidate, version)
+  );
   if (!row || row.value === null) return null;
   if (row.what.endsWith("-min")) return `${row.value}m`;
   return row.what.endsWith("-ms") ? `${row.value}ms` : row.value;
 }
 
-function changed({changedDefaults}: ConfigTables, flag: Flag, version: string): string {
+function findDefaultText({changedDefaults}: ConfigTables, flag: Flag, version: string): string {
   const rows = changedDefaults.filter(
     ({component, name, since}) => component === flag.component && name === flag.name && hasReached(version, since)
   );
   return rows.at(-1)?.default ?? flag.default;
 }
 
-function typed({type}: Flag, text: string): FlagValue | null {
+function parseFlagValue({type}: Flag, text: string): FlagValue | null {
   if (text === "") return null;
   if (type === "int" || type === "float") return Number(text);
   return type === "bool" ? text === "true" : text;
 }
 
-/** Components whose defaults Cluster API itself raised after scale tests: its own managers and CAPD. */
-const scaled: readonly ConfigComponent[] = ["core", "kcp", "cabpk", "capd"];
+/** Cluster API raised the defaults of these controllers after scale tests. */
+const SCALE_TESTED_COMPONENTS: readonly ConfigComponent[] = ["core", "kcp", "cabpk", "capd"];
 
-/** The newest version's default, which scale tests led to, for older ones from the medium tier on. */
+/**
+ * Returns a flag's scale-tested default from the newest Cluster API version, for use with older versions. Returns
+ * `undefined` for the Small scale tier and for controllers that were not scale-tested.
+ */
 export function scaledDefault(
   {component}: {readonly component: ConfigComponent},
   name: string,
   context: ConfigContext
 ): number | undefined {
-  if (!scaled.includes(component) || context.plan.tier.id === "small") return undefined;
+  if (!SCALE_TESTED_COMPONENTS.includes(component) || context.plan.tier.id === "small") return undefined;
   const value = defaultOf(context, component, name, capiVersions.at(-1) ?? "");
   return typeof value === "number" ? value : undefined;
 }
@@ -100,9 +116,10 @@ interface SettingInput extends Omit<ConfigValue, "default" | "isDefault" | "expl
 }
 
 /**
- * A value of a flag or field with the default of the version. Every value of a generated file comes from here.
+ * Creates a setting for a flag or field, and compares its value with the target version's default. Every flag in a
+ * generated file goes through this check.
  *
- * @throws Error where the flag catalogue does not list the flag for the component and version.
+ * @throws Error if the flag catalog does not list the flag for the component and version
  */
 export function setting(
   {catalog, tables, versions}: Omit<ConfigContext, "plan">,
@@ -112,20 +129,21 @@ export function setting(
   const version = componentVersion(component, versions) ?? "";
   if (!version || !isKnown(tables, component, name, version))
     throw new Error(`the flag catalog does not list ${name} for ${component} ${version}`);
-  const given = defaultOf({catalog, tables}, component, name, version);
-  const isDefault = given !== null && String(given) === String(value);
-  return {...input, default: given, isDefault, ...(explain === undefined ? {} : {explain})};
+
+  const defaultValue = defaultOf({catalog, tables}, component, name, version);
+  const isDefault = defaultValue !== null && String(defaultValue) === String(value);
+  return {...input, default: defaultValue, isDefault, ...(explain === undefined ? {} : {explain})};
 }
 
-export const changedOf = (values: readonly ConfigValue[]) => values.filter(({isDefault}) => !isDefault);
+export const changedOf = (values: readonly ConfigValue[]): ConfigValue[] => values.filter(({isDefault}) => !isDefault);
 
-export const argumentOf = ({name, value}: Pick<ConfigValue, "name" | "value">) => `${name}=${value}`;
+export const argumentOf = ({name, value}: Pick<ConfigValue, "name" | "value">): string => `${name}=${value}`;
 
-/** Held to the catalogue by a test. */
+/** A test checks that these versions are the newest in the catalog. */
 export const NEWEST_THANOS = "v0.42";
 export const NEWEST_STATE_METRICS = "v2.20";
 
-/** The version that counts for a component; undefined where none is given, as for the manager of another provider. */
+/** Returns a component's target version, or `undefined` if it has none, as for another provider's controller. */
 export function componentVersion(component: ConfigComponent, versions: ConfigVersions): string | undefined {
   const key = versionKey(component, versions);
   if (key === "thanos") return versions.thanos ?? NEWEST_THANOS;
@@ -133,7 +151,14 @@ export function componentVersion(component: ConfigComponent, versions: ConfigVer
   return key && (versions[key] || undefined);
 }
 
-export function versionKey(component: ConfigComponent, {infrastructure}: ConfigVersions) {
+/**
+ * Returns the field of `ConfigVersions` that holds a component's version, or `undefined` for another provider's
+ * controller.
+ */
+export function versionKey(
+  component: ConfigComponent,
+  {infrastructure}: ConfigVersions
+): Exclude<keyof ConfigVersions, "infrastructure"> | undefined {
   if (isOfProvider(component)) {
     if (infrastructure !== undefined && infrastructure !== component) return undefined;
     return hasOwnVersion(component) ? "provider" : "capi";

@@ -1,3 +1,5 @@
+// Produces the warnings, notes and summary that accompany the generated configuration.
+
 import {compareVersions} from "../../catalog/versions.js";
 import {factsOf, managerOf} from "../../catalog/vocabulary.js";
 import {withInfeasibleText} from "../../plan/headline.js";
@@ -18,39 +20,42 @@ export interface ConfigNotice {
   readonly source?: string;
 }
 
-/** Those of data/flags/objects.yaml that hold for a plan and its versions. */
+/** Returns the notices from data/flags/objects.yaml that apply to the plan and its component versions. */
 export function configNotices(context: ConfigContext): ConfigNotice[] {
   const {plan, tables} = context;
   const {scenario, management} = plan;
   const managers = shippedManagers(context);
-  const {own, without} = controlPlanesOf(scenario);
-  const maker = controlPlaneProviderOf(context);
+  const {own: hasSelfManaged, without: hasHosted} = controlPlanesOf(scenario);
+  const controlPlaneProvider = controlPlaneProviderOf(context);
   const {name, isUnknown} = factsOf(scenario.provider);
+
   return objectsOf(tables, "notices", {
     ...scenario,
-    ...versionPlaces(context),
+    ...buildVersionParams(context),
     single: managers.flatMap(({row}) => (row.shardable ? [] : row)),
     shards: management.shards > 1 && formatNumber(management.shards),
     isUnknown,
     uncovered: !isUnknown && !managers.some(({manager}) => manager === "infrastructure") && name,
-    syncLimits: managers.flatMap((one) =>
-      [syncLimit(one, context) ?? []].flat().map((limit) => ({...one.row, ...limit}))
+    syncLimits: managers.flatMap((controller) =>
+      [syncLimit(controller, context) ?? []].flat().map((limit) => ({...controller.row, ...limit}))
     ),
     several: allManaged(plan).length > 1 && formatNumber(allManaged(plan).length),
     largest: plan.ladder.largestManagementCluster,
     hasPools: hasTemplates(context) && plan.demand.managementClusters.some(({pools}) => pools),
-    hasOwn: own,
-    hasNoMaker: without && !maker,
-    makers: maker ? [maker] : []
+    hasOwn: hasSelfManaged,
+    hasNoMaker: hasHosted && !controlPlaneProvider,
+    makers: controlPlaneProvider ? [controlPlaneProvider] : []
   }) as ConfigNotice[];
 }
 
-function versionPlaces({plan, tables, versions}: ConfigContext): TemplateParams {
+function buildVersionParams({plan, tables, versions}: ConfigContext): TemplateParams {
   const {managementFrom, managementTo, laterTo, ...support} = supportOf(tables, versions.capi);
-  const [kubernetes, newest] = [versions.kubernetes, laterTo ?? managementTo];
+  const {kubernetes} = versions;
+  const newest = laterTo ?? managementTo;
   const isManaged = plan.scenario.managedControlPlane;
-  const ofKubeadm = etcdOf(tables, kubernetes);
+  const kubeadmDefaults = etcdOf(tables, kubernetes);
   const names = {...(!isManaged && {etcd: "etcd"}), kubernetes: "Kubernetes"};
+
   return {
     ...versions,
     ...support,
@@ -61,7 +66,9 @@ function versionPlaces({plan, tables, versions}: ConfigContext): TemplateParams 
       .filter(({code}) => code === "untested-versions")
       .map(({level, message}) => ({message, level: level === "warning" ? level : "note"})),
     otherEtcd:
-      !isManaged && ofKubeadm?.etcd && ofKubeadm.etcd !== versions.etcd ? [{...ofKubeadm, chosen: versions.etcd}] : [],
+      !isManaged && kubeadmDefaults?.etcd && kubeadmDefaults.etcd !== versions.etcd
+        ? [{...kubeadmDefaults, chosen: versions.etcd}]
+        : [],
     noted: chosenComponents.flatMap((component) =>
       tables.configVersions
         .filter(({id, note}) => id === `${component}-${versions[component]}` && note && names[component])
@@ -71,34 +78,44 @@ function versionPlaces({plan, tables, versions}: ConfigContext): TemplateParams 
 }
 
 export function configHeadline(files: readonly ConfigFile[], {plan, versions, catalog}: ConfigContext): string {
-  const said = "Follow the steps in README.md.";
-  return withInfeasibleText(plan, `${said} ${valuesSentence(files, versions, plan)}`, catalog);
+  const instruction = "Follow the steps in README.md.";
+  return withInfeasibleText(plan, `${instruction} ${valuesSentence(files, versions, plan)}`, catalog);
 }
 
+/** Formats a summary of how many settings the files override, and which component versions they target. */
 export function valuesSentence(files: readonly ConfigFile[], versions: ConfigVersions, plan: Plan): string {
   const values = distinctValues(files);
-  const set = values.filter(({isDefault}) => !isDefault).length;
-  const left = values.length - set;
-  const kept = left
-    ? ` Another ${formatNumber(left)} ${left === 1 ? "was checked and needs" : "were checked and need"} no change.`
+  const overridden = values.filter(({isDefault}) => !isDefault).length;
+  const unchanged = values.length - overridden;
+  const unchangedNote = unchanged
+    ? ` Another ${formatNumber(unchanged)} ${unchanged === 1 ? "was checked and needs" : "were checked and need"} no change.`
     : "";
-  return `The files override ${formatCount(set, "settings")}.${kept} The files target ${versionsText(versions, plan)}.`;
+  return `The files override ${formatCount(overridden, "settings")}.${unchangedNote} The files target ${formatVersionList(versions, plan)}.`;
 }
 
-/** The versions in words: "Cluster API v1.14, CAPX v1.10, etcd v3.7 and Kubernetes v1.36". */
-function versionsText({capi, provider, bmo, etcd, kubernetes}: ConfigVersions, {scenario}: Plan): string {
+/** Formats the versions as a list, such as "Cluster API v1.14, CAPX v1.10, etcd v3.7 and Kubernetes v1.36". */
+function formatVersionList({capi, provider, bmo, etcd, kubernetes}: ConfigVersions, {scenario}: Plan): string {
   const name = managerOf(scenario.provider)?.toUpperCase();
-  const ofProvider = name && provider ? [`${name} ${provider}`] : [];
+  const providerVersion = name && provider ? [`${name} ${provider}`] : [];
   const operator = bmo ? [`BMO ${bmo}`] : [];
-  const ofEtcd = scenario.managedControlPlane ? [] : [`etcd ${etcd}`];
-  return formatList([`Cluster API ${capi}`, ...ofProvider, ...operator, ...ofEtcd, `Kubernetes ${kubernetes}`]);
+  const etcdVersion = scenario.managedControlPlane ? [] : [`etcd ${etcd}`];
+  return formatList([
+    `Cluster API ${capi}`,
+    ...providerVersion,
+    ...operator,
+    ...etcdVersion,
+    `Kubernetes ${kubernetes}`
+  ]);
 }
 
-type PlacedValue = ConfigValue & Pick<ConfigFile, "path">;
+type SettingWithPath = ConfigValue & Pick<ConfigFile, "path">;
 
-/** Scripts, patches and files of kubeadm hold the same values: each counts once, and by Deployment where it has one. */
-export function distinctValues(files: readonly ConfigFile[]): PlacedValue[] {
-  const known = new Map<string, PlacedValue>();
+/**
+ * Returns each distinct setting once, with the path of the first file that contains it. Settings of different
+ * Deployments count separately.
+ */
+export function distinctValues(files: readonly ConfigFile[]): SettingWithPath[] {
+  const known = new Map<string, SettingWithPath>();
   const seen = new Set<ConfigValue>();
   for (const {path, values} of files) {
     for (const value of values) {

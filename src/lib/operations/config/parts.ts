@@ -1,4 +1,6 @@
-/** What `--with` adds to the files of a plan. */
+// Lists the optional groups of configuration files that `headroom config --with` can add.
+
+/** The `--with` option adds these groups of files to those that a plan requires. */
 export const parts = [
   {name: "bootstrap", about: "Bootstrap files to create the first management cluster with Cluster API"},
   {name: "external-etcd", about: "External etcd on dedicated nodes"},

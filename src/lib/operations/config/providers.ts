@@ -1,4 +1,8 @@
+// Determines which Cluster API controllers run for a plan, and which provider creates the workload clusters' control
+// planes.
+
 import type {ManagerRow} from "../../catalog/flag-schemas.js";
+import type {ConfigTables} from "../../catalog/tables.js";
 import {appliesAt} from "../../catalog/versions.js";
 import {type CapiComponent, factsOf, type Manager, managers} from "../../catalog/vocabulary.js";
 import type {Scenario} from "../../scenario/fields.js";
@@ -6,6 +10,7 @@ import {componentOf, versionOf} from "../../sizing/demand/controllers.js";
 import type {ConfigContext} from "./context.js";
 import {componentVersion} from "./flags.js";
 
+/** A Cluster API controller in a specific version, with the catalog row that describes its upstream Deployment. */
 export interface ShippedManager {
   readonly manager: Manager;
   readonly component: CapiComponent;
@@ -13,32 +18,40 @@ export interface ShippedManager {
   readonly row: ManagerRow;
 }
 
-/** The managers that configuration is generated for: those whose flags and manifests the catalogue has. */
+/** Returns the plan's Cluster API controllers, except those whose flags and manifests are not in the catalog. */
 export function shippedManagers({plan, tables, versions}: Omit<ConfigContext, "catalog">): ShippedManager[] {
   const scenario = {provider: plan.scenario.provider, capiVersion: versions.capi};
-  const own = managers.map((manager) => ({manager, component: componentOf(manager, scenario)}));
-  const all = factsOf(scenario.provider).hostOperator ? [...own, operatorOfHosts] : own;
+  const standard = managers.map((manager) => ({manager, component: componentOf(manager, scenario)}));
+  const all = factsOf(scenario.provider).hostOperator ? [...standard, bareMetalOperator] : standard;
   return all.flatMap(({manager, component}) => {
     const version = component && componentVersion(component, versions);
-    const row = version && tables.managers.find((one) => one.component === component && appliesAt(one, version));
+    const row =
+      version &&
+      tables.managers.find((candidate) => candidate.component === component && appliesAt(candidate, version));
     return component && version && row ? [{manager, component, version, row}] : [];
   });
 }
 
-/** Beside CAPM3 the Bare Metal Operator works on the hosts; the model counts both as the infrastructure. */
-const operatorOfHosts = {manager: "infrastructure", component: "bmo"} as const;
+/** The Bare Metal Operator runs alongside CAPM3, and the model counts both as the infrastructure controller. */
+const bareMetalOperator = {manager: "infrastructure", component: "bmo"} as const;
 
+/** Returns the number of active instances of a controller: one per shard, or 1 if it cannot be sharded. */
 export function instancesOf({row}: Pick<ShippedManager, "row">, {plan}: Pick<ConfigContext, "plan">): number {
   return row.shardable ? plan.management.shards : 1;
 }
 
-/** Whether the plan was made for the same version, so that its own figures for the manager hold. */
-export function isPlansVersion(shipped: ShippedManager, context: ConfigContext): boolean {
-  const {component, version} = shipped;
+/**
+ * Returns whether a controller is unsharded and has the planned version, so that the plan's tuning values apply to it.
+ */
+export function isPlansVersion(deployment: ShippedManager, context: ConfigContext): boolean {
+  const {component, version} = deployment;
   const isSame = component !== "bmo" && version === versionOf(component, context.plan.scenario);
-  return isSame && instancesOf(shipped, context) === 1;
+  return isSame && instancesOf(deployment, context) === 1;
 }
 
+/**
+ * Returns whether some workload clusters have control plane machines (`own`), and whether some have none (`without`).
+ */
 export function controlPlanesOf({classes, controlPlaneMachines}: Scenario): {own: boolean; without: boolean} {
   const machines = classes.length ? classes.map((row) => row.controlPlaneMachines) : [controlPlaneMachines];
   return {own: machines.some((count) => count > 0), without: machines.includes(0)};
@@ -46,15 +59,25 @@ export function controlPlanesOf({classes, controlPlaneMachines}: Scenario): {own
 
 type Fleet = Pick<ConfigContext, "plan" | "tables">;
 
-/** Who makes clusters without control-plane machines; undefined where our templates do, as for Kamaji. */
-export function controlPlaneProviderOf({plan: {scenario}, tables}: Fleet) {
+type ControlPlaneProvider = ConfigTables["controlPlaneProviders"][number];
+
+/**
+ * Returns the provider that creates clusters without control plane machines. Returns `undefined` if there are no such
+ * clusters, or if Headroom's templates cover them, as for Kamaji.
+ */
+export function controlPlaneProviderOf({plan: {scenario}, tables}: Fleet): ControlPlaneProvider | undefined {
   const {hostedControlPlanes: host, provider, workersIn} = scenario;
   const row = tables.controlPlaneProviders.find(({id}) => id === (host === "managed" ? provider : host));
   return row && controlPlanesOf(scenario).without ? {...row, flavor: row.flavors[workersIn] ?? row.flavor} : undefined;
 }
 
-export const hasTemplates = (fleet: Fleet) =>
+/**
+ * Returns whether any workload cluster is created from a generated template rather than by a control plane provider.
+ */
+export const hasTemplates = (fleet: Fleet): boolean =>
   !controlPlaneProviderOf(fleet) || controlPlanesOf(fleet.plan.scenario).own;
 
-/** Whether Cluster API makes any cluster of the plan: by a template here, or by one of its provider. */
-export const makesClusters = (fleet: Fleet) => hasTemplates(fleet) || !!controlPlaneProviderOf(fleet)?.flavor;
+/**
+ * Returns whether Cluster API creates any workload cluster, from either a generated template or a provider's flavor.
+ */
+export const makesClusters = (fleet: Fleet): boolean => hasTemplates(fleet) || !!controlPlaneProviderOf(fleet)?.flavor;

@@ -1,3 +1,5 @@
+// Generates the README that explains how to deploy the generated configuration.
+
 import {sum} from "d3-array";
 import {configRule, fileIn} from "../../catalog/flags.js";
 import {factsOf} from "../../catalog/vocabulary.js";
@@ -28,48 +30,56 @@ import {madeSizes} from "./setup.js";
 import {etcdTargetsVariable, sidecarsVariable} from "./user-values/address-names.js";
 import {namesIn, renderObjectTemplate, renderTextTemplate, type TemplateParams} from "./yaml.js";
 
-/** One page for the files with these paths: what has to be there, the steps in their order, and what comes after. */
+/**
+ * Generates the README for the files with these paths: the prerequisites, the deployment steps and the follow-up tasks.
+ */
 export function readme(paths: ReadonlySet<string>, context: FleetContext): ConfigFile {
   const {plan, versions, tables, actions = []} = context;
   const {scenario, management} = plan;
   const fleet = `${formatCount(scenario.clusters, "workload clusters")} with ${formatCount(scenario.machines, "machines")}`;
   const introduction = `These files set up ${formatCount(management.clusters, "management clusters")} for ${fleet}, using Cluster API ${versions.capi} and Kubernetes ${versions.kubernetes}.`;
   const warnings = configNotices(context).filter(({level}) => level === "warning");
-  const places = {
+
+  const params = {
     ...versions,
-    ...conditions(paths, context),
-    ...controlPlanePlaces(paths, context),
-    ...clusterPlaces(paths, context),
-    ...sitePlaces(context),
+    ...buildPrerequisiteParams(paths, context),
+    ...buildControlPlaneParams(paths, context),
+    ...buildClusterParams(paths, context),
+    ...buildSiteParams(context),
     name: escapeMarkdown(scenario.name || "Management clusters"),
     introduction: withInfeasibleText(plan, introduction, context.catalog),
     warnings: warnings.flatMap(({message}, index) => [...(index ? [">"] : []), `> ${escapeMarkdown(message)}`]),
     parts: parts.map(({name}) => name).join(", "),
     growth: actions.length ? ["## As the fleet grows", "", ...bullets(actions.map(escapeMarkdown))] : []
   };
-  const text = renderTextTemplate(fileIn(tables.scripts, "readme/README.md"), places);
+
+  const text = renderTextTemplate(fileIn(tables.scripts, "readme/README.md"), params);
   return configFile({path: "README.md", text, about: "Prerequisites and the three deployment steps."});
 }
 
 const bullets = (lines: readonly string[]) => lines.map((line) => `- ${line}`);
 
-/** What has to be there before the steps. */
-function conditions(paths: ReadonlySet<string>, context: FleetContext): TemplateParams {
+/** Returns the template parameters for the README's prerequisites. */
+function buildPrerequisiteParams(paths: ReadonlySet<string>, context: FleetContext): TemplateParams {
   const {plan, catalog, tables} = context;
   const {scenario} = plan;
   const isInstaller = installerOf(context) !== undefined;
   const provider = isInstaller ? undefined : infrastructureOf(context);
   const {tools = [], commands = []} = (provider && managerCredentials(context)) ?? {};
-  const place = scenario.priceBook === "onprem" ? scenario.provider : scenario.priceBook;
+  const hostingProvider = scenario.priceBook === "onprem" ? scenario.provider : scenario.priceBook;
+
   const thanos = plan.bill.filter(({role}) => role.startsWith("thanos-"));
-  const ofThanos = (of: "vcpu" | "memoryGiB") => sum(thanos, (line) => (line.instances ?? 1) * line[of].plan);
-  const largest = (of: "vcpu" | "memoryGiB") => Math.max(...thanos.map((line) => line[of].plan));
+  const thanosTotal = (resource: "vcpu" | "memoryGiB") =>
+    sum(thanos, (line) => (line.instances ?? 1) * line[resource].plan);
+  const largest = (resource: "vcpu" | "memoryGiB") => Math.max(...thanos.map((line) => line[resource].plan));
   const nodes = managementLines(context).map(
     ({nodes, vcpu, memoryGiB}) =>
       `${formatCount(nodes.plan, "nodes")} (${vcpu.plan} vCPU and ${memoryGiB.plan} GiB per node)`
   );
-  const ofTemplate = paths.has("clusters/upstream/build.sh") && provider?.upstream?.later;
+
+  const templateFollowUp = paths.has("clusters/upstream/build.sh") && provider?.upstream?.later;
   const quotas = plan.notices.filter(({code}) => code === "quotas" || code === "provider-needs");
+
   return {
     isInstaller,
     isTuned:
@@ -78,7 +88,7 @@ function conditions(paths: ReadonlySet<string>, context: FleetContext): Template
     isSmall: isSmall(context),
     smallFleet: configRule(context, "small-fleet"),
     nodes: formatList(nodes),
-    storageDriver: tables.addons.find(({id, by}) => id === `${place}/csi` && by !== "nothing")?.name,
+    storageDriver: tables.addons.find(({id, by}) => id === `${hostingProvider}/csi` && by !== "nothing")?.name,
     tools: formatList(
       ["kubectl", "helm", "envsubst", "clusterctl", ...tools, ...(provider?.tools ?? [])].map((tool) => `\`${tool}\``)
     ),
@@ -86,21 +96,21 @@ function conditions(paths: ReadonlySet<string>, context: FleetContext): Template
     hasThanos: paths.has("thanos.yaml"),
     thanosNodes:
       thanos.length &&
-      `${ofThanos("vcpu")} vCPU and ${ofThanos("memoryGiB")} GiB in total, including ${largest("vcpu")} vCPU and ${largest("memoryGiB")} GiB on a single node`,
+      `${thanosTotal("vcpu")} vCPU and ${thanosTotal("memoryGiB")} GiB in total, including ${largest("vcpu")} vCPU and ${largest("memoryGiB")} GiB on a single node`,
     needs: bullets([
       ...(provider?.needs ?? []),
       ...catalog.sentences.flatMap(({id, text}) => (id === `installer/${platformIdOf(scenario)}` ? text : [])),
       ...quotas.map(({message}) => escapeMarkdown(message))
     ]),
     commands,
-    later: bullets([...(provider?.later ?? []), ...(ofTemplate ? [ofTemplate] : [])])
+    later: bullets([...(provider?.later ?? []), ...(templateFollowUp ? [templateFollowUp] : [])])
   };
 }
 
-function controlPlanePlaces(paths: ReadonlySet<string>, context: FleetContext): TemplateParams {
+function buildControlPlaneParams(paths: ReadonlySet<string>, context: FleetContext): TemplateParams {
   const {plan, catalog, versions} = context;
   const isManaged = plan.scenario.managedControlPlane;
-  const isOurs = !isManaged && !installerOf(context);
+  const isSelfManaged = !isManaged && !installerOf(context);
   const hasEtcdSteps = hasOwnEtcd(context) && paths.has("etcd/certificates.sh");
   const members = hasEtcdSteps ? memberHosts(context, plan.ladder.largestManagementCluster) : [];
   const canBootstrap = managementSize(context) !== undefined;
@@ -108,8 +118,8 @@ function controlPlanePlaces(paths: ReadonlySet<string>, context: FleetContext): 
     isManaged,
     canBootstrap,
     hasBootstrap: paths.has("management.sh"),
-    opensMetrics: isOurs,
-    byKubeadm: hasEtcdSteps || (isOurs && !canBootstrap),
+    opensMetrics: isSelfManaged,
+    byKubeadm: hasEtcdSteps || (isSelfManaged && !canBootstrap),
     etcdPlace: hasOwnEtcd(context) ? "external" : "stacked",
     hasOwnEtcd: hasEtcdSteps,
     etcdLeftOut: hasOwnEtcd(context) && !hasEtcdSteps,
@@ -118,17 +128,20 @@ function controlPlanePlaces(paths: ReadonlySet<string>, context: FleetContext): 
   };
 }
 
-function clusterPlaces(paths: ReadonlySet<string>, context: FleetContext): TemplateParams {
+function buildClusterParams(paths: ReadonlySet<string>, context: FleetContext): TemplateParams {
   const {plan} = context;
   const installer = installerOf(context);
   const infrastructure = infrastructureOf(context);
   const host = "CONTROL_PLANE_ENDPOINT_HOST";
-  /** Kubelets wait for a cloud provider that only the provider's own template brings. */
-  const waits = !installer && sizesOfOurs(context).length > 0;
-  const cloudProvider = addonsOf(context).find(({addon, by}) => waits && addon === "ccm" && by === "yourself");
+  // Kubelets wait for a cloud controller manager, which only the provider's upstream template installs.
+  const needsCloudProvider = !installer && sizesOfOurs(context).length > 0;
+  const cloudProvider = addonsOf(context).find(
+    ({addon, by}) => needsCloudProvider && addon === "ccm" && by === "yourself"
+  );
   const hosted = clusterSizes(plan).find(({controlPlaneMachines}) => controlPlaneMachines === 0);
-  const maker = controlPlaneProviderOf(context);
+  const controlPlaneProvider = controlPlaneProviderOf(context);
   const classes = madeSizes(context).map(({id, profile = id}) => `\`${id}\` (${escapeMarkdown(profile)})`);
+
   return {
     hasClusterScript: paths.has("cluster.sh"),
     addresses:
@@ -138,24 +151,25 @@ function clusterPlaces(paths: ReadonlySet<string>, context: FleetContext): Templ
     classes: classes.length > 1 && formatList(classes),
     cloudProvider: cloudProvider?.name,
     cloudProviderNote: cloudProvider?.note,
-    maker: !maker?.flavor && maker?.name,
+    maker: !controlPlaneProvider?.flavor && controlPlaneProvider?.name,
     hostedWorkers: hosted && workersOf(hosted),
-    isHyperShift: maker?.id === "hypershift",
-    isKubermatic: maker?.id === "kkp",
-    hyperShiftPlatform: maker?.platforms[plan.scenario.provider] ?? "PLATFORM"
+    isHyperShift: controlPlaneProvider?.id === "hypershift",
+    isKubermatic: controlPlaneProvider?.id === "kkp",
+    hyperShiftPlatform: controlPlaneProvider?.platforms[plan.scenario.provider] ?? "PLATFORM"
   };
 }
 
-function sitePlaces(context: FleetContext): TemplateParams {
+function buildSiteParams(context: FleetContext): TemplateParams {
   const {plan} = context;
   const sites = sitesOf(plan);
   const firstSite = sites[0]?.id;
   const {environments, canary} = plan.management;
-  const named = sites.map(({id, region}) => {
+  const siteLabels = sites.map(({id, region}) => {
     const environment = environments?.find(({ids}) => ids.includes(id))?.name;
     return `\`${id}\` ${environment ? `for ${escapeMarkdown(environment)} ` : ""}in ${escapeMarkdown(region)}`;
   });
   const steps = upgradeSteps(plan, context.catalog);
+
   return {
     firstSite,
     site: sites[0]?.path,
@@ -164,8 +178,8 @@ function sitePlaces(context: FleetContext): TemplateParams {
     sizedFor: (environments || canary !== undefined) && sites.length > 1 && plan.ladder.largestManagementCluster,
     hasUpgradeOrder: steps.length > 0,
     upgradeOrder: steps.map((step, index) => `${index + 1}. ${escapeMarkdown(upperFirst(step))}.`),
-    sites: sites.length > 1 && !installerOf(context) && formatList(named),
-    installerSites: sites.length > 1 && installerOf(context) && formatList(named),
+    sites: sites.length > 1 && !installerOf(context) && formatList(siteLabels),
+    installerSites: sites.length > 1 && installerOf(context) && formatList(siteLabels),
     managedFrom: plan.management.regions.flatMap(({name, managementClusters, managedFrom}) =>
       managementClusters
         ? []

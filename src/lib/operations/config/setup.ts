@@ -1,3 +1,5 @@
+// Generates the scripts for the three deployment steps: variables.sh, up.sh and cluster.sh.
+
 import {fileIn} from "../../catalog/flags.js";
 import type {ConfigTables} from "../../catalog/tables.js";
 import {usesThanos} from "../../sizing/fleet/size-fleet.js";
@@ -28,15 +30,20 @@ export interface ShellVariable {
   readonly isSecret: boolean;
 }
 
-/** The three steps: variables.sh for what the planned files ask for, up.sh, and cluster.sh where it can make a cluster. */
-export function setupScripts(variables: readonly ShellVariable[], added: readonly PartName[], context: FleetContext) {
+/** Generates variables.sh and up.sh, and also cluster.sh if there is a cluster size that it can create. */
+export function setupScripts(
+  variables: readonly ShellVariable[],
+  groups: readonly PartName[],
+  context: FleetContext
+): ConfigFile[] {
   return [
-    variablesFile(variables, added, context),
+    variablesFile(variables, groups, context),
     upScript(context),
     ...(madeSizes(context).length ? [clusterScript(context)] : [])
   ];
 }
 
+/** Returns the workload cluster sizes that cluster.sh can create. */
 export function madeSizes(context: FleetContext): ClusterSize[] {
   if (!infrastructureOf(context)) return [];
   return controlPlaneProviderOf(context)?.flavor ? clusterSizes(context.plan) : templateSizes(context);
@@ -45,24 +52,27 @@ export function madeSizes(context: FleetContext): ClusterSize[] {
 function upScript(context: FleetContext): ConfigFile {
   const {plan, tables} = context;
   const managers = tunedManagers(context);
-  const {tools = [], checks, signIn, afterInstall, findsImage, room} = infrastructureOf(context) ?? {};
-  const hosts = managers.find(({component}) => component === "bmo")?.row;
-  const accounts = managers.flatMap((one) => (one.manager === "infrastructure" ? accountsOf(one, context) : []));
+  const {tools = [], checks, signIn, afterInstall, findsImage, room: capacityCheck} = infrastructureOf(context) ?? {};
+  const bareMetalOperator = managers.find(({component}) => component === "bmo")?.row;
+  const accounts = managers.flatMap((controller) =>
+    controller.manager === "infrastructure" ? accountsOf(controller, context) : []
+  );
   const severalSites = sitesOf(plan).length > 1;
-  const places = {
+
+  const params = {
     checks,
     findsImage: templateSizes(context).length > 0 && findsImage,
     signIn,
     afterInstall,
     namesAccounts: `${signIn}${afterInstall}`.includes("accounts[@]"),
-    room: madeSizes(context).length > 0 && room?.test,
-    noRoom: room?.otherwise,
+    room: madeSizes(context).length > 0 && capacityCheck?.test,
+    noRoom: capacityCheck?.otherwise,
     hasOwnEtcd: hasOwnEtcd(context),
     hasLoadBalancers: usesThanos(plan),
     hasMetricsScript: usesThanos(plan),
     tools: tools.join(" "),
     accounts: accounts.map(({namespace, name}) => `${namespace}:${name}`).join(" "),
-    hostOperator: hosts && `${hosts.namespace} wait deployment ${hosts.deployment}`,
+    hostOperator: bareMetalOperator && `${bareMetalOperator.namespace} wait deployment ${bareMetalOperator.deployment}`,
     resourceController: resourceController(managers, context),
     isSharded: plan.management.shards > 1,
     severalSites,
@@ -73,22 +83,23 @@ function upScript(context: FleetContext): ConfigFile {
       : fileIn(tables.scripts, "backup/snapshot-target.sh").trimEnd(),
     hasClusterScript: madeSizes(context).length > 0
   };
-  return scriptFile(installerOf(context) ? "up-nkp.sh" : "up.sh", context, {path: "up.sh", places});
+  return scriptFile(installerOf(context) ? "up-nkp.sh" : "up.sh", context, {path: "up.sh", places: params});
 }
 
 function clusterScript(context: FleetContext): ConfigFile {
-  const {upstream, room, beforeCluster} = infrastructureOf(context) ?? {};
+  const {upstream, room: capacityCheck, beforeCluster} = infrastructureOf(context) ?? {};
   const {flavor, edit: flavorEdit, poolMachines} = controlPlaneProviderOf(context) ?? {};
-  const hosts = {room: room?.test, noRoom: room?.otherwise};
-  const isOne = clusterNamespaces(context).length === 1;
-  const places = {
+  const capacityParams = {room: capacityCheck?.test, noRoom: capacityCheck?.otherwise};
+  const hasOneNamespace = clusterNamespaces(context).length === 1;
+
+  const params = {
     size: fileIn(context.tables.scripts, "size.sh").trimEnd(),
     optional: Object.values(upstream?.optional ?? {}).join("|"),
-    ...hosts,
-    choice: isOne
+    ...capacityParams,
+    choice: hasOneNamespace
       ? undefined
-      : renderTextTemplate(fileIn(context.tables.scripts, "choose-namespace.sh"), hosts).trimEnd(),
-    roomInOne: isOne && room,
+      : renderTextTemplate(fileIn(context.tables.scripts, "choose-namespace.sh"), capacityParams).trimEnd(),
+    roomInOne: hasOneNamespace && capacityCheck,
     beforeCluster,
     sizesWithOwnTemplate: sizesOfOurs(context)
       .map(({id}) => `"${id}"`)
@@ -98,30 +109,34 @@ function clusterScript(context: FleetContext): ConfigFile {
     flavorEdit,
     poolMachines
   };
-  return scriptFile(installerOf(context) ? "cluster-nkp.sh" : "cluster.sh", context, {path: "cluster.sh", places});
+  return scriptFile(installerOf(context) ? "cluster-nkp.sh" : "cluster.sh", context, {
+    path: "cluster.sh",
+    places: params
+  });
 }
 
 function variablesFile(
   variables: readonly ShellVariable[],
-  added: readonly PartName[],
+  groups: readonly PartName[],
   context: FleetContext
 ): ConfigFile {
   const {plan, catalog} = context;
   const installer = installerOf(context);
   const managers = tunedManagers(context);
-  const own = managers.find(({manager}) => manager === "infrastructure");
+  const providerController = managers.find(({manager}) => manager === "infrastructure");
   const providers = installed(managers, context).map(
     ({kind, flag, name, manager, release = manager && releaseOf(manager, catalog)}) =>
       `"${kind} ${flag} ${name}${release ? `:${release}` : ""}"`
   );
-  const first = added.includes("bootstrap") ? managementSize(context) : undefined;
-  const sizes = [...madeSizes(context), ...(first ? [first] : [])];
-  const places = {
+  const bootstrapSize = groups.includes("bootstrap") ? managementSize(context) : undefined;
+  const sizes = [...madeSizes(context), ...(bootstrapSize ? [bootstrapSize] : [])];
+
+  const params = {
     variables: variables.flatMap(({name, comment, defaultValue}) => [`# ${comment}`, formatExport(name, defaultValue)]),
-    gates: installer ? "" : gatesOf(added, context).join(" "),
+    gates: installer ? "" : listFeatureGates(groups, context).join(" "),
     ofInstaller: renderObjectTemplate(installer?.variables, managementMachines(context)),
     provider: plan.scenario.provider,
-    providerVersion: own ? releaseOf(own, catalog) : "",
+    providerVersion: providerController ? releaseOf(providerController, catalog) : "",
     providers: bashList(plan.management.shards > 1 ? [] : providers),
     sites: `(${sitesOf(plan)
       .map(({path}) => path)
@@ -132,37 +147,45 @@ function variablesFile(
     timeout: clusterTimeout(context),
     needed: variables.flatMap(({name, isRequired}) => (isRequired ? name : [])).join(" ")
   };
-  return scriptFile("variables.sh", context, {places});
+  return scriptFile("variables.sh", context, {places: params});
 }
 
-/** Features of the managers that are off as shipped, or in some providers: on only where a file or the plan uses them. */
-function gatesOf(added: readonly PartName[], context: FleetContext): string[] {
+/**
+ * Returns assignments that enable the feature gates that the plan or an optional file needs, since they can be off by
+ * default.
+ */
+function listFeatureGates(groups: readonly PartName[], context: FleetContext): string[] {
   const {workersIn} = context.plan.scenario;
-  const maker = controlPlaneProviderOf(context);
+  const controlPlaneProvider = controlPlaneProviderOf(context);
   return [
-    added.includes("clusterclass") && "CLUSTER_TOPOLOGY",
-    (maker?.flavor || workersIn !== "machine-deployments") && "EXP_MACHINE_POOL",
+    groups.includes("clusterclass") && "CLUSTER_TOPOLOGY",
+    (controlPlaneProvider?.flavor || workersIn !== "machine-deployments") && "EXP_MACHINE_POOL",
     workersIn === "pool-machines" && "EXP_MACHINE_POOL_MACHINES",
-    maker?.gate
+    controlPlaneProvider?.gate
   ].flatMap((gate) => (gate ? `${gate}=true` : []));
 }
 
-/** What the managers, the templates and the other files ask for, in the order of flags/variables.yaml. */
+/**
+ * Returns the shell variables that the controllers, templates and files require, in the order of flags/variables.yaml.
+ */
 export function findVariables(planned: readonly ConfigFile[], context: FleetContext): ShellVariable[] {
   const {variables = [], others = []} = managerCredentials(context) ?? {};
   const upstream = templateSizes(context).flatMap((size) => upstreamOf(size, context) ?? []);
-  const ofProvider = [
-    ...[...variables, ...others, "KUBERNETES_VERSION"],
+  const providerVariables = [
+    ...variables,
+    ...others,
+    "KUBERNETES_VERSION",
     ...upstream.flatMap(({asks, variables}) => [...asks, ...Object.values(variables).flatMap(namesIn)]),
     ...(controlPlaneProviderOf(context)?.asks ?? []),
     ...(infrastructureOf(context)?.asks ?? [])
   ];
   const names = new Set([
     ...(platformSetupOf(context)?.asks ?? []),
-    ...(installerOf(context) ? [] : ofProvider),
+    ...(installerOf(context) ? [] : providerVariables),
     ...(context.plan.scenario.managedControlPlane ? [] : ["ETCD_SNAPSHOT_TARGET"]),
     ...planned.flatMap(({text, language}) => (language === "yaml" ? namesIn(text) : []))
   ]);
+
   const rows = context.tables.variables.filter(({id}) => names.delete(id));
   if (names.size) throw new Error(`flags/variables.yaml: no row for ${[...names].join(", ")}`);
   return rows.filter(({elsewhere}) => !elsewhere).map((row) => describeVariable(row, context));
@@ -171,13 +194,13 @@ export function findVariables(planned: readonly ConfigFile[], context: FleetCont
 function describeVariable(row: ConfigTables["variables"][number], {tables, versions}: FleetContext): ShellVariable {
   const {id, about, example, find, secret, optional} = row;
   const value = row.value ?? tables.addons.find(({versionVariable}) => versionVariable === id)?.version ?? "";
-  const said = [
+  const sentences = [
     `${about}${example ? `, such as ${example}` : ""}.`,
     optional && !value && "Optional.",
     secret && "Secret: export it in your shell instead of writing it here.",
     find && `Find it with \`${find}\`.`,
     value && `Default: ${value}`
   ];
-  const comment = renderObjectTemplate(said.filter(Boolean).join(" "), {...supportOf(tables, versions.capi)});
+  const comment = renderObjectTemplate(sentences.filter(Boolean).join(" "), {...supportOf(tables, versions.capi)});
   return {name: id, comment: String(comment), defaultValue: value, isRequired: !optional, isSecret: Boolean(secret)};
 }

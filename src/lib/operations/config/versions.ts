@@ -1,3 +1,5 @@
+// Selects, parses and formats the component versions that configuration is generated for.
+
 import type {CapiSupport} from "../../catalog/flag-schemas.js";
 import type {ConfigComponent} from "../../catalog/flags.js";
 import type {ConfigTables} from "../../catalog/tables.js";
@@ -9,7 +11,7 @@ import {versionNamed} from "../../text/parse.js";
 import type {ConfigContext, ConfigVersions} from "./context.js";
 import {isKnown} from "./flags.js";
 
-/** What runs beside Cluster API, and whose version is no part of the scenario. */
+/** The user selects the versions of these components separately, because the scenario does not include them. */
 export const chosenComponents = ["etcd", "kubernetes"] as const;
 export type ChosenComponent = (typeof chosenComponents)[number];
 
@@ -28,20 +30,28 @@ export const defaultWords: Readonly<Record<ChosenComponent, string>> = {
 export function defaultVersion(
   tables: ConfigTables,
   component: ChosenComponent,
-  chosen: ChosenVersions,
+  selected: ChosenVersions,
   capi: string = capiVersions.at(-1) ?? ""
 ): string {
   if (component === "kubernetes") return newestKubernetes(tables, capi);
-  const kubernetes = chosen.kubernetes ?? newestKubernetes(tables, capi);
+  const kubernetes = selected.kubernetes ?? newestKubernetes(tables, capi);
   return etcdOf(tables, kubernetes)?.etcd ?? versionsToChoose(tables, component).at(-1) ?? "";
 }
 
-/** The row of a Kubernetes version, which names the etcd that its kubeadm installs. */
-export function etcdOf({configVersions}: ConfigTables, kubernetes: string) {
+/**
+ * Returns the catalog row of a Kubernetes minor version, which names the etcd that kubeadm installs, or `undefined`.
+ */
+export function etcdOf(
+  {configVersions}: ConfigTables,
+  kubernetes: string
+): ConfigTables["configVersions"][number] | undefined {
   return configVersions.find(({component, version}) => component === "kubernetes" && version === kubernetes);
 }
 
-/** Reads a version as tools print it, or says what is wrong with it: "must be one of v3.4, v3.5, got "v9"". */
+/**
+ * Parses a version as tools print it. If it is unknown, returns a problem such as `must be one of v3.4, v3.5, got
+ * "v9"`.
+ */
 export function readVersion(
   tables: ConfigTables,
   component: ChosenComponent,
@@ -50,11 +60,12 @@ export function readVersion(
   const known = versionsToChoose(tables, component);
   const version = versionNamed(text, known);
   return version === undefined
-    ? {problem: `must be one of ${known.join(", ")}, got ${JSON.stringify(short(text))}`}
+    ? {problem: `must be one of ${known.join(", ")}, got ${JSON.stringify(truncate(text))}`}
     : {version};
 }
 
-export function versionsFor(scenario: Scenario, chosen: ChosenVersions, tables: ConfigTables): ConfigVersions {
+/** Returns all component versions for a scenario, with defaults for those that the user did not select. */
+export function versionsFor(scenario: Scenario, selected: ChosenVersions, tables: ConfigTables): ConfigVersions {
   const infrastructure = componentOf("infrastructure", scenario);
   const provider = infrastructure && hasOwnVersion(infrastructure) ? versionOf(infrastructure, scenario) : "";
   const operator =
@@ -64,34 +75,51 @@ export function versionsFor(scenario: Scenario, chosen: ChosenVersions, tables: 
     provider,
     ...(infrastructure ? {infrastructure} : {}),
     ...(operator ? {bmo: operator} : {}),
-    etcd: chosen.etcd ?? defaultVersion(tables, "etcd", chosen, scenario.capiVersion),
-    kubernetes: chosen.kubernetes ?? newestKubernetes(tables, scenario.capiVersion)
+    etcd: selected.etcd ?? defaultVersion(tables, "etcd", selected, scenario.capiVersion),
+    kubernetes: selected.kubernetes ?? newestKubernetes(tables, scenario.capiVersion)
   };
 }
 
-export const operatorOf = (component: string, version: string, {operators}: Pick<ConfigTables, "operators">) =>
+/**
+ * Returns the version of the operator that a provider version depends on, such as the Bare Metal Operator, or
+ * `undefined`.
+ */
+export const operatorOf = (
+  component: string,
+  version: string,
+  {operators}: Pick<ConfigTables, "operators">
+): string | undefined =>
   operators.find((row) => row.component === component && row.version === minorOf(version))?.operator;
 
-/** Writes what differs from the default, without a question mark: "c.etcd=v3.5&c.kubernetes=v1.34", or "". */
-export function formatVersions(chosen: ChosenVersions, tables: ConfigTables, capi?: string): string {
+/**
+ * Formats the non-default versions as link parameters, such as "c.etcd=v3.5&c.kubernetes=v1.34". Returns "" if there
+ * are none.
+ */
+export function formatVersions(selected: ChosenVersions, tables: ConfigTables, capi?: string): string {
   return chosenComponents
     .filter(
       (component) =>
-        chosen[component] !== undefined && chosen[component] !== defaultVersion(tables, component, chosen, capi)
+        selected[component] !== undefined && selected[component] !== defaultVersion(tables, component, selected, capi)
     )
-    .map((component) => `c.${component}=${chosen[component]}`)
+    .map((component) => `c.${component}=${selected[component]}`)
     .join("&");
 }
 
-const short = (text: string) => (text.length > 40 ? `${text.slice(0, 37)}...` : text);
+const truncate = (text: string) => (text.length > 40 ? `${text.slice(0, 37)}...` : text);
 
+/**
+ * Returns the supported Kubernetes versions and end-of-life date of a Cluster API minor version. Throws if it is
+ * unknown.
+ */
 export function supportOf({capiSupport}: ConfigTables, capi: string): CapiSupport {
-  const row = capiSupport.find((one) => one.capi === capi);
+  const row = capiSupport.find((candidate) => candidate.capi === capi);
   if (!row) throw new Error(`flags/capi-support.csv: no row for ${capi}`);
   return row;
 }
 
-/** The newest known Kubernetes that Cluster API runs on; the oldest known where all of them are too new for it. */
+/**
+ * Returns the newest known Kubernetes version that a Cluster API version supports, or the oldest if all are too new.
+ */
 function newestKubernetes(tables: ConfigTables, capi: string): string {
   const {managementTo} = supportOf(tables, capi);
   const known = versionsToChoose(tables, "kubernetes");
@@ -99,9 +127,9 @@ function newestKubernetes(tables: ConfigTables, capi: string): string {
 }
 
 /**
- * The newest API version of a component's documents that a version of Kubernetes takes.
+ * Returns the newest `apiVersion` of a component's configuration that a Kubernetes version accepts.
  *
- * @throws Error where the catalogue has none.
+ * @throws Error if the catalog has none
  */
 export function newestApiVersion(tables: ConfigTables, component: ConfigComponent, kubernetes: string): string {
   const [newest] = tables.flags
@@ -112,8 +140,16 @@ export function newestApiVersion(tables: ConfigTables, component: ConfigComponen
   return newest.name;
 }
 
-/** How Cluster API's own objects are written: v1beta1 or v1beta2, and the condition of a cluster that works. */
-export function clusterApi({tables, versions}: Pick<ConfigContext, "tables" | "versions">) {
+interface ClusterApiVersion {
+  /** The API version of Cluster API objects: "v1beta1" or "v1beta2". */
+  version: string;
+  isV1beta2: boolean;
+  /** The status condition that is true for a healthy Cluster. */
+  condition: string;
+}
+
+/** Returns the API version of Cluster API objects in the target release, and its condition for a healthy Cluster. */
+export function clusterApi({tables, versions}: Pick<ConfigContext, "tables" | "versions">): ClusterApiVersion {
   const [, version = ""] = newestApiVersion(tables, "cluster", versions.capi).split("/");
   const isV1beta2 = version === "v1beta2";
   return {version, isV1beta2, condition: isV1beta2 ? "Available" : "Ready"};

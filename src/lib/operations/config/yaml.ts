@@ -1,3 +1,49 @@
+// Renders the templates in data/manifests, data/scripts and data/flags, and serializes objects as YAML.
+//
+// Template syntax
+//
+// Directives use double parentheses, so `${NAME}` and `{{ … }}` pass through to the shell, clusterctl and Helm.
+// A directive that names a missing parameter throws an error; a parameter that is set to `undefined` is allowed.
+//
+// In any string:
+//
+//   ((name))            Inserts a parameter. If it is the entire string, the value keeps its type: a field whose value
+//                       is `undefined` is omitted, and an array is spliced into the enclosing list.
+//   ((name as text))    Inserts a parameter as a string, even if it is the entire string.
+//   ((if name: text))   Inserts the text if the parameter is truthy.
+//
+// As a key in an object template (`renderObjectTemplate`):
+//
+//   ((if name)):        Merges the nested fields into the enclosing object if the parameter is truthy.
+//   ((since v1.8)):     Merges the nested fields if the `version` parameter is v1.8 or later. An empty version counts
+//                       as the newest.
+//   ((before v1.8)):    Merges the nested fields if the `version` parameter is earlier than v1.8.
+//   <<:                 Always merges the nested fields, as in `<<: ((name))`.
+//   - ((each name)):    Repeats the nested value for each element of an array, with the element's fields as additional
+//                       parameters. It must be the only key of a list item.
+//
+//   An object whose keys are all false conditions is omitted.
+//
+// In a script or Markdown template (`renderTextTemplate`):
+//
+//   ((if name)) line    Keeps the line if the parameter is truthy. Before a `##` or deeper heading, the condition
+//                       applies to everything up to the next such heading.
+//   ((name))            On a line by itself, writes one line for each element of an array, and no line for `undefined`.
+//
+// Every form of `if` also accepts `!name`, which negates the condition.
+//
+// For example, with the parameters `{version: "v1.9", isLarge: false, pods: [{pod: "a"}, {pod: "b"}]}`, the template
+//
+//   ((if isLarge)):
+//     replicas: 3
+//   ((since v1.8)):
+//     paused: false
+//   targets:
+//     - ((each pods)):
+//         name: prometheus-((pod))
+//
+// renders as `{paused: false, targets: [{name: "prometheus-a"}, {name: "prometheus-b"}]}`.
+
 import {Document, isCollection, isNode, isPair, isScalar, Scalar, visit, type YAMLSeq} from "yaml";
 import {type ConfigComponent, configRuleRow, fileIn} from "../../catalog/flags.js";
 import type {ConfigTables} from "../../catalog/tables.js";
@@ -6,12 +52,14 @@ import {type ConfigFile, type ConfigValue, configFile, plannedValue, withPlanned
 import type {ConfigContext} from "./context.js";
 import {setting} from "./flags.js";
 
-/** Documents as YAML, separated by three dashes; pages load this lazily, as the serialiser is heavy. */
+/**
+ * Serializes objects as a multi-document YAML text. Pages import this module lazily, because the YAML library is large.
+ */
 export function toYaml(...documents: readonly object[]): string {
   return yamlText(documents.map(yamlDocument));
 }
 
-const WIDTH = 110;
+const MAX_FLOW_WIDTH = 110;
 
 const isFlow = (node: unknown) => isCollection(node) && node.flow;
 
@@ -25,8 +73,8 @@ function isGoNumber(text: string): boolean {
 }
 
 /**
- * What fits a line stands in one, in brackets; never a whole document, which Kustomize would take for JSON. Readers of YAML 1.1
- * take no colon or question mark there without quotes.
+ * Creates a YAML document that uses flow style for collections that fit on one line. The root stays in block style,
+ * because Kustomize would parse it as JSON. Flow scalars with a colon or question mark are quoted for YAML 1.1 parsers.
  */
 function yamlDocument(content: object): Document {
   // Kubernetes reads YAML 1.1, where an unquoted no, on, 1_000, 1:30 or 2026-01-01 is not a string.
@@ -36,22 +84,27 @@ function yamlDocument(content: object): Document {
     if (isScalar(node) && /[:?]/.test(String(node.value)) && path.some(isFlow)) node.type = Scalar.QUOTE_DOUBLE;
     if (!isCollection(node) || path.length < 2) return;
     const text = JSON.stringify(node).replaceAll('"', "");
-    node.flow = path.length + text.length <= WIDTH && !/\\n|stringData:|:=/.test(text) && !isInSecret(path);
+    node.flow = path.length + text.length <= MAX_FLOW_WIDTH && !/\\n|stringData:|:=/.test(text) && !isInSecret(path);
   });
   return document;
 }
 
 const isInSecret = (path: readonly unknown[]) =>
-  path.some((part) => isPair(part) && isScalar(part.key) && part.key.value === "stringData");
+  path.some((ancestor) => isPair(ancestor) && isScalar(ancestor.key) && ancestor.key.value === "stringData");
 
 function yamlText(documents: readonly Document[]): string {
   return documents.map((document) => document.toString({lineWidth: 0, flowCollectionPadding: false})).join("---\n");
 }
 
-/** What stands in place of variables that clusterctl shall not fill in. */
+/** Maps variable references that clusterctl must not substitute to their replacement text. */
 type Placeholders = Readonly<Record<string, string>>;
 
-/** Variables stand in quotes, so that they stay text, but for numbers and lists, which have a default; in Secrets as blocks, for their own quotes. */
+/**
+ * Serializes objects as YAML that stays valid after clusterctl substitutes its `${NAME}` variables.
+ *
+ * Variables are quoted so that they remain strings, except those with a `:=` default, which hold numbers or lists.
+ * Secret values use block scalars, because they can contain quotes. With `once`, a repeated list becomes a YAML alias.
+ */
 export function templateYaml(
   documents: readonly object[],
   {
@@ -60,16 +113,17 @@ export function templateYaml(
     once
   }: {comments?: readonly string[]; placeholders?: Placeholders; once?: true} = {}
 ): string {
-  const written = documents.map(yamlDocument);
-  for (const document of written) quoteVariables(document, placeholders);
-  if (once) written.forEach(listOnce);
-  const first = written[0]?.contents;
+  const yamlDocuments = documents.map(yamlDocument);
+  for (const document of yamlDocuments) quoteVariables(document, placeholders);
+  if (once) yamlDocuments.forEach(aliasRepeatedLists);
+
+  const first = yamlDocuments[0]?.contents;
   if (comments.length && isNode(first)) first.commentBefore = comments.map((line) => ` ${line}`).join("\n");
-  return yamlText(written);
+  return yamlText(yamlDocuments);
 }
 
-/** A list of several lines that stands twice is named the second time. */
-function listOnce(document: Document): void {
+/** Replaces each repeat of a multi-line list with an alias to its first occurrence. */
+function aliasRepeatedLists(document: Document): void {
   const seen = new Map<string, YAMLSeq>();
   visit(document, {
     Seq(_, node) {
@@ -86,13 +140,13 @@ function quoteVariables(document: Document, placeholders: Placeholders): void {
       if (key === "key" || typeof node.value !== "string") return;
       if (isInSecret(path)) node.type = Scalar.BLOCK_LITERAL;
       else if (node.value.startsWith("${") && !/\n|:=/.test(node.value)) node.type = Scalar.QUOTE_DOUBLE;
-      node.value = filled(node.value, placeholders);
+      node.value = replacePlaceholders(node.value, placeholders);
     }
   });
 }
 
-function filled(text: string, placeholders: Placeholders): string {
-  return Object.entries(placeholders).reduce((so, [name, value]) => so.replaceAll(name, value), text);
+function replacePlaceholders(text: string, placeholders: Placeholders): string {
+  return Object.entries(placeholders).reduce((result, [name, value]) => result.replaceAll(name, value), text);
 }
 
 export function kustomization(folder: string, fields: object, about: string, values: ConfigValue[] = []): ConfigFile {
@@ -100,148 +154,164 @@ export function kustomization(folder: string, fields: object, about: string, val
   return configFile({path: `${folder}/kustomization.yaml`, text, about, values});
 }
 
+/** The values that a manifest or script template can refer to by name. */
 export type TemplateParams = Readonly<Record<string, unknown>>;
 
 interface Filling extends Partial<Pick<ConfigFile, "path" | "values">> {
   readonly places?: TemplateParams;
 }
 
-type Source = Pick<ConfigContext, "tables" | "labels">;
+type TemplateSource = Pick<ConfigContext, "tables" | "labels">;
 
-/** A file of data/manifests with the values of the plan in its places. */
-export function manifestFile(name: string, context: Source, filling: Filling = {}): ConfigFile {
-  const {path = name, places = {}, values = []} = filling;
-  const about = aboutText(fileIn(context.tables.manifests, name).about, places);
-  return configFile({path, text: manifestText(name, context, places), about, values});
+/** Renders a template from data/manifests as a generated file. The output path defaults to the template's name. */
+export function manifestFile(name: string, context: TemplateSource, options: Filling = {}): ConfigFile {
+  const {path = name, places: params = {}, values = []} = options;
+  const about = renderDescription(fileIn(context.tables.manifests, name).about, params);
+  return configFile({path, text: manifestText(name, context, params), about, values});
 }
 
-export function manifestText(name: string, {tables, labels}: Source, places: TemplateParams): string {
-  const objects = renderObjectTemplate(fileIn(tables.manifests, name).documents, places) as {
+export function manifestText(name: string, {tables, labels}: TemplateSource, params: TemplateParams): string {
+  const objects = renderObjectTemplate(fileIn(tables.manifests, name).documents, params) as {
     metadata?: {labels?: object};
   }[];
-  const labelled = (one: (typeof objects)[number]) => ({...one.metadata, labels: {...one.metadata?.labels, ...labels}});
-  return templateYaml(labels ? objects.map((one) => ({...one, metadata: labelled(one)})) : objects);
+  const withLabels = (object: (typeof objects)[number]) => ({
+    ...object.metadata,
+    labels: {...object.metadata?.labels, ...labels}
+  });
+  return templateYaml(labels ? objects.map((object) => ({...object, metadata: withLabels(object)})) : objects);
 }
 
-const aboutText = (comment: string, places: TemplateParams) =>
-  String(renderObjectTemplate(comment, places)).replace(/\s+/g, " ").trim();
+const renderDescription = (comment: string, params: TemplateParams) =>
+  String(renderObjectTemplate(comment, params)).replace(/\s+/g, " ").trim();
 
-/** A script of data/scripts, whose first comment says what it is. `planned` are values of its variables. */
+/**
+ * Renders a script from data/scripts, and uses its opening comment as the description. `planned` replaces the values of
+ * variables that the script assigns.
+ */
 export function scriptFile(
   name: string,
-  {tables}: Source,
-  {path = name, places, planned = {}, values = []}: Filling & {planned?: Parameters<typeof withPlanned>[1]} = {}
+  {tables}: TemplateSource,
+  {path = name, places: params, planned = {}, values = []}: Filling & {planned?: Parameters<typeof withPlanned>[1]} = {}
 ): ConfigFile {
   const [, first = "", comment = "", rest = ""] =
     /^(#!.*\n)?((?:# .*\n)+)#\n([\s\S]*)/.exec(fileIn(tables.scripts, name)) ?? [];
-  const text = withPlanned(first + (places ? renderTextTemplate(rest, places) : rest), planned);
-  return configFile({path, text, about: aboutText(comment.replace(/^# /gm, ""), places ?? {}), values});
+  const text = withPlanned(first + (params ? renderTextTemplate(rest, params) : rest), planned);
+  return configFile({path, text, about: renderDescription(comment.replace(/^# /gm, ""), params ?? {}), values});
 }
 
-/** Objects of data/flags/objects.yaml with the values of the plan in their places. */
-export function objectsOf({objects}: Pick<ConfigTables, "objects">, id: string, places: TemplateParams): object[] {
-  const row = objects.find((one) => one.id === id);
+/** Renders the objects of the entry with this id in data/flags/objects.yaml. Throws if there is no such entry. */
+export function objectsOf({objects}: Pick<ConfigTables, "objects">, id: string, params: TemplateParams): object[] {
+  const row = objects.find((candidate) => candidate.id === id);
   if (!row) throw new Error(`flags/objects.yaml: no row ${id}`);
-  return renderObjectTemplate(row.objects, places) as object[];
+  return renderObjectTemplate(row.objects, params) as object[];
 }
 
-export const plannedValues = ({tables}: Source, id: string, places: TemplateParams) =>
-  (objectsOf(tables, `planned/${id}`, places) as ConfigValue[]).map(plannedValue);
+/** Renders the `planned/<id>` entry of data/flags/objects.yaml as settings that have no default. */
+export const plannedValues = ({tables}: TemplateSource, id: string, params: TemplateParams): ConfigValue[] =>
+  (objectsOf(tables, `planned/${id}`, params) as ConfigValue[]).map(plannedValue);
 
-/** The values that data/flags/settings.yaml has for a component, each held against the default of its version. */
+/**
+ * Renders a component's settings from data/flags/settings.yaml, and compares each with the target version's default.
+ */
 export function settingsOf(
   component: ConfigComponent,
   context: ConfigContext,
-  places: TemplateParams = {}
+  params: TemplateParams = {}
 ): ConfigValue[] {
   const rows = context.tables.settings.filter((row) => row.component === component);
   return rows
-    .filter(({when}) => !when || placeValue(when, places))
-    .map(({id, when, rule, of, value, why, ...row}) => {
-      const own = rule ? configRuleRow(context, rule) : undefined;
-      const filled = {...places, rule: own?.value, reason: own?.why};
+    .filter(({when}) => !when || getParameter(when, params))
+    .map(({id, when, rule, of: owner, value, why, ...row}) => {
+      const ruleRow = rule ? configRuleRow(context, rule) : undefined;
+      const rowParams = {...params, rule: ruleRow?.value, reason: ruleRow?.why};
       return setting(context, {
         ...row,
-        ...(of ? {of} : {}),
-        value: renderObjectTemplate(value, filled) as ConfigValue["value"],
-        why: String(renderObjectTemplate(why, filled))
+        ...(owner ? {of: owner} : {}),
+        value: renderObjectTemplate(value, rowParams) as ConfigValue["value"],
+        why: String(renderObjectTemplate(why, rowParams))
       });
     });
 }
 
-const PLACE = /\(\((\w+)( as text)?\)\)/g;
-const ALONE = /^\(\(\w+\)\)$/;
+const PARAMETER = /\(\((\w+)( as text)?\)\)/g;
+const LONE_PARAMETER = /^\(\(\w+\)\)$/;
 const CONDITION = /^\(\((if|since|before) (!?[\w.]+)\)\)$/;
 const EACH = /^\(\(each (\w+)\)\)$/;
-const PHRASE = /\(\(if (!?\w+): (.*?)\)\)/gs;
+const CONDITIONAL_TEXT = /\(\(if (!?\w+): (.*?)\)\)/gs;
 
-/**
- * ((name)) stands for a value: a list joins the one around it, and a field without value goes. What stands below
- * ((if name)) belongs to the object around it where that value holds, and goes otherwise; so does text in
- * ((if name: text)), with !name where it does not hold, and what stands below ((since v1.8)) or ((before v1.8)), by the version among the places. Fields
- * below << belong there always. An item below ((each name)) is there for each of that list, with its fields as places.
- */
-export function renderObjectTemplate(template: unknown, places: TemplateParams): unknown {
-  if (typeof template === "string") return inPlaces(template, places);
+/** Renders a parsed YAML value by applying its `((…))` directives. The top of this module describes the syntax. */
+export function renderObjectTemplate(template: unknown, params: TemplateParams): unknown {
+  if (typeof template === "string") return renderString(template, params);
   if (Array.isArray(template))
-    return template.flatMap((item) => each(item, places) ?? joined(item, renderObjectTemplate(item, places)));
+    return template.flatMap(
+      (item) => expandEach(item, params) ?? toListItems(item, renderObjectTemplate(item, params))
+    );
   if (typeof template !== "object" || template === null) return template;
+
   const fields = Object.entries(template).flatMap(([key, value]) => {
-    const [, word, condition = ""] = CONDITION.exec(key) ?? [];
-    if (!word && key !== "<<") return [[key, renderObjectTemplate(value, places)] as const];
-    return word && !holds(word, condition, places) ? [] : Object.entries(renderObjectTemplate(value, places) ?? {});
+    const [, keyword, condition = ""] = CONDITION.exec(key) ?? [];
+    if (!keyword && key !== "<<") return [[key, renderObjectTemplate(value, params)] as const];
+    return keyword && !evaluateCondition(keyword, condition, params)
+      ? []
+      : Object.entries(renderObjectTemplate(value, params) ?? {});
   });
-  const isGone = !fields.length && Object.keys(template).length > 0;
-  return isGone ? undefined : Object.fromEntries(fields.filter(([, value]) => value !== undefined));
+  const isOmitted = !fields.length && Object.keys(template).length > 0;
+  return isOmitted ? undefined : Object.fromEntries(fields.filter(([, value]) => value !== undefined));
 }
 
-function each(item: unknown, places: TemplateParams): unknown[] | undefined {
+function expandEach(item: unknown, params: TemplateParams): unknown[] | undefined {
   const [[key = "", body] = []] = typeof item === "object" ? Object.entries(item ?? {}) : [];
   const [, name] = EACH.exec(key) ?? [];
   if (!name) return undefined;
-  return (placeValue(name, places) as TemplateParams[]).map((own) => renderObjectTemplate(body, {...places, ...own}));
+  return (getParameter(name, params) as TemplateParams[]).map((element) =>
+    renderObjectTemplate(body, {...params, ...element})
+  );
 }
 
-const joined = (item: unknown, value: unknown) =>
-  value === undefined ? [] : typeof item === "string" && ALONE.test(item) ? value : [value];
+const toListItems = (item: unknown, value: unknown) =>
+  value === undefined ? [] : typeof item === "string" && LONE_PARAMETER.test(item) ? value : [value];
 
-/** Without a version the newest counts. */
-function holds(word: string, condition: string, places: TemplateParams): boolean {
-  if (word === "if") return Boolean(placeValue(condition, places));
-  const version = String(placeValue("version", places));
-  return (version === "" || hasReached(version, condition)) === (word === "since");
+/** Evaluates an `if`, `since` or `before` condition. An empty version counts as the newest. */
+function evaluateCondition(keyword: string, condition: string, params: TemplateParams): boolean {
+  if (keyword === "if") return Boolean(getParameter(condition, params));
+  const version = String(getParameter("version", params));
+  return (version === "" || hasReached(version, condition)) === (keyword === "since");
 }
 
-/**
- * The same in Markdown and scripts: a line behind ((if name)) stands only where that value holds, as does all that follows
- * a heading, and a list has a line for each item.
- */
-export function renderTextTemplate(template: string, places: TemplateParams): string {
-  const stands = (text: string) => {
-    const [, name] = GUARD.exec(text) ?? [];
-    return name === undefined || Boolean(placeValue(name, places));
+/** Renders a script or Markdown template line by line. The top of this module describes the syntax. */
+export function renderTextTemplate(template: string, params: TemplateParams): string {
+  const isIncluded = (text: string) => {
+    const [, name] = LINE_CONDITION.exec(text) ?? [];
+    return name === undefined || Boolean(getParameter(name, params));
   };
-  const linesOf = (part: string) =>
-    part.split("\n").flatMap((line) => (stands(line) ? (inPlaces(line.replace(GUARD, ""), places) ?? []) : []));
-  const parts = template.split(/^(?=(?:\(\(if !?\w+\)\) )?##+ )/m).filter(stands);
-  const text = parts.map((part) => linesOf(part).join("\n")).join("");
+  const renderLines = (section: string) =>
+    section
+      .split("\n")
+      .flatMap((line) => (isIncluded(line) ? (renderString(line.replace(LINE_CONDITION, ""), params) ?? []) : []));
+
+  const sections = template.split(/^(?=(?:\(\(if !?\w+\)\) )?##+ )/m).filter(isIncluded);
+  const text = sections.map((section) => renderLines(section).join("\n")).join("");
   return `${text.replace(/\n{3,}/g, "\n\n").trimEnd()}\n`;
 }
 
-const GUARD = /^\(\(if (!?\w+)\)\) /;
+const LINE_CONDITION = /^\(\(if (!?\w+)\)\) /;
 
-function inPlaces(text: string, places: TemplateParams): unknown {
-  const [whole, name = "", asText] = [...text.matchAll(PLACE)][0] ?? [];
-  if (whole === text && !asText) return placeValue(name, places);
+function renderString(text: string, params: TemplateParams): unknown {
+  const [match, name = "", asText] = [...text.matchAll(PARAMETER)][0] ?? [];
+  if (match === text && !asText) return getParameter(name, params);
   return text
-    .replace(PLACE, (_, one: string) => String(placeValue(one, places)))
-    .replace(PHRASE, (_, condition: string, phrase: string) => (placeValue(condition, places) ? phrase : ""));
+    .replace(PARAMETER, (_, key: string) => String(getParameter(key, params)))
+    .replace(CONDITIONAL_TEXT, (_, condition: string, phrase: string) =>
+      getParameter(condition, params) ? phrase : ""
+    );
 }
 
-function placeValue(name: string, places: TemplateParams): unknown {
-  if (name.startsWith("!")) return !placeValue(name.slice(1), places);
-  if (!Object.hasOwn(places, name)) throw new Error(`no value for ((${name}))`);
-  return places[name];
+function getParameter(name: string, params: TemplateParams): unknown {
+  if (name.startsWith("!")) return !getParameter(name.slice(1), params);
+  if (!Object.hasOwn(params, name)) throw new Error(`no value for ((${name}))`);
+  return params[name];
 }
 
-export const namesIn = (text: string) => [...text.matchAll(/\$\{([A-Z][A-Z0-9_]+)\}/g)].map(([, name = ""]) => name);
+/** Returns the name in each `${NAME}` reference in a text, including repeats. */
+export const namesIn = (text: string): string[] =>
+  [...text.matchAll(/\$\{([A-Z][A-Z0-9_]+)\}/g)].map(([, name = ""]) => name);

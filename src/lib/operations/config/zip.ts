@@ -1,17 +1,20 @@
+// Packs generated files into a reproducible ZIP archive.
+
 import {strToU8, zipSync} from "fflate";
 import type {ConfigFile} from "./config-file.js";
 
-/** Zip knows no earlier day; one that stays makes the same files the same archive. */
-const day = new Date(1980, 0, 1);
+/** Every file gets the earliest date that ZIP supports, so that the same files always produce the same archive. */
+const FIXED_DATE = new Date(1980, 0, 1);
 const UNIX = 3;
-const shifted = (mode: number) => (mode << 16) >>> 0;
-const [script, plain] = [shifted(0o100755), shifted(0o100644)];
+const toZipAttributes = (mode: number) => (mode << 16) >>> 0;
+const EXECUTABLE_ATTRIBUTES = toZipAttributes(0o100755);
+const REGULAR_ATTRIBUTES = toZipAttributes(0o100644);
 
-/** Files as one archive, in which scripts can be run. Pages load this lazily. */
+/** Returns a ZIP archive of the files, with scripts marked as executable. Pages import this module lazily. */
 export function zipFiles(files: readonly Pick<ConfigFile, "path" | "text" | "language">[]): Uint8Array<ArrayBuffer> {
   const entries = files.map(({path, text, language}) => {
-    const attrs = language === "shell" ? script : plain;
-    return [path, [strToU8(text), {mtime: day, os: UNIX, attrs}]] as const;
+    const attrs = language === "shell" ? EXECUTABLE_ATTRIBUTES : REGULAR_ATTRIBUTES;
+    return [path, [strToU8(text), {mtime: FIXED_DATE, os: UNIX, attrs}]] as const;
   });
   return zipSync(Object.fromEntries(entries) as Parameters<typeof zipSync>[0]) as Uint8Array<ArrayBuffer>;
 }

@@ -1,4 +1,4 @@
-/** Says which inputs of a running cluster's plan were assumed, so that nobody mistakes them for measurements. */
+// Reports which inputs of a running cluster's plan were assumed, so that nobody mistakes them for measurements.
 
 import {factsOf} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
@@ -7,7 +7,7 @@ import {CORE, type OwnCluster} from "./cluster.js";
 import type {VerifyTexts} from "./tables.js";
 
 /**
- * Returns one sentence for each assumption.
+ * Returns one sentence for each scenario input that was assumed because the measurements did not provide it.
  *
  * @param known the inputs that were measured or that the user set
  * @param scenario the complete scenario that is planned

@@ -1,86 +1,139 @@
+// Compares measurements of a management cluster with the plan's estimates, limits and targets.
+
 import type {Catalog} from "../../catalog/tables.js";
 import {certain, type Estimate} from "../../engine/estimates.js";
 import {largestClusterDemand, type Plan} from "../../plan/plan.js";
+import type {Limit} from "../../sizing/base/limits.js";
 import type {Demand} from "../../sizing/demand/demand.js";
-import {type MeasuredValue, measuredBounds, measuredLimits, measuredValues} from "./limits.js";
+import {type CheckedValue, type MeasuredValue, measuredBounds, measuredLimits, measuredValues} from "./limits.js";
 import {answersOfList, type ObjectList, storedByKind} from "./objects.js";
 import type {Answers} from "./prometheus.js";
 import type {VerifyTables} from "./tables.js";
 
+/** The data tables, and the choice of management cluster, for comparing measurements with a plan. */
 export interface Against extends Pick<VerifyTables, "queries" | "sentences"> {
   readonly catalog: Catalog;
-  /** The management cluster of the plan that was measured; the largest, of which the targets are, until it is named. */
+  /**
+   * The id of the planned management cluster that was measured. It defaults to the largest, which the targets are for.
+   */
   readonly managementCluster?: string | undefined;
 }
 
-export type MeasuredAgainst = ReturnType<typeof measuredAgainst>;
-export type ComparedFigure = ReturnType<typeof compared>;
-export type ComparedKind = MeasuredAgainst["kinds"][number];
+/** The result of comparing a management cluster's measurements with its plan. */
+export interface MeasuredAgainst {
+  managementCluster: string;
+  values: MeasuredValue[];
+  demand: ComparedFigure[];
+  reconcilers: ComparedFigure[];
+  /** The plan's limits, evaluated with the measured demand. */
+  limits: Limit[];
+  /** The results for the plan's targets and the alert thresholds. */
+  targets: CheckedValue[];
+  /** The results for the thresholds at which a rollout should pause. */
+  checks: CheckedValue[];
+  /** The kinds in the object list, ordered by total size with the largest first. */
+  kinds: ComparedKind[];
+}
+
+/** A measured metric next to the model's estimated range for it. */
+export interface ComparedFigure {
+  id: string;
+  label: string;
+  unit: string;
+  /** The measured value, or `null` if there is none, in which case `problem` gives the reason. */
+  measured: number | null;
+  modelled: Estimate;
+  /** The explanation paths of the low, likely and high estimates. */
+  paths: Estimate<string>;
+  /** The position of the measured value relative to the estimated range, or `null` if it was not measured. */
+  place: "below" | "inside" | "above" | null;
+  problem: string;
+  why: string;
+}
+
+/** The measured count and mean size of one Kubernetes kind, next to the plan's estimate. */
+export interface ComparedKind {
+  kind: string;
+  count: number;
+  meanKB: number;
+  /** The planned count and mean size, or `null` if the plan does not model this kind. */
+  planned: {count: number; meanKB: number} | null;
+}
 
 /**
- * Holds what is known of a management cluster against what a plan says of it. Of several answers to a query the worst counts,
- * and what a list of objects counts wins.
+ * Compares a management cluster's measurements with the plan. If a query has several results, the worst is used. Counts
+ * from an object list take precedence over query results.
  *
- * @throws Error where the plan has no such management cluster
+ * @throws Error if the plan has no management cluster with the requested id
  */
-export function measuredAgainst(plan: Plan, answers: readonly Answers[], against: Against, list?: ObjectList) {
-  const {catalog, queries, managementCluster: named} = against;
+export function measuredAgainst(
+  plan: Plan,
+  answers: readonly Answers[],
+  context: Against,
+  list?: ObjectList
+): MeasuredAgainst {
+  const {catalog, queries, managementCluster: requestedId} = context;
   const ids = plan.demand.managementClusters.map(({id}) => id);
-  const demand = named === undefined ? largestClusterDemand(plan) : plan.demand.managementClusters[ids.indexOf(named)];
+  const demand =
+    requestedId === undefined ? largestClusterDemand(plan) : plan.demand.managementClusters[ids.indexOf(requestedId)];
   const known = `${ids.slice(0, 5).join(", ")}${ids.length > 5 ? " and others" : ""}`;
-  if (!demand) throw new Error(`management cluster ${JSON.stringify(named)} is not in the plan. The plan has ${known}`);
+  if (!demand)
+    throw new Error(`management cluster ${JSON.stringify(requestedId)} is not in the plan. The plan has ${known}`);
+
   const counted = list && answersOfList(list);
-  const uncounted = answers.map((each) => new Map([...each].filter(([id]) => !counted?.has(id))));
+  const uncounted = answers.map((results) => new Map([...results].filter(([id]) => !counted?.has(id))));
   const values = measuredValues(queries, counted ? [...uncounted, counted] : answers);
   const stored = list ? storedByKind(demand, plan.scenario.provider, catalog) : [];
+
   return {
     managementCluster: demand.id,
     values,
-    demand: comparedFigures(values, demand),
-    reconcilers: comparedReconcilers(values, demand),
-    limits: measuredLimits(plan, demand, values, catalog, against),
-    ...measuredBounds(values, plan, catalog, against),
-    /** Every kind of the list, largest first, beside the plan's counts and sizes: null where the plan has none of it. */
+    demand: compareDemand(values, demand),
+    reconcilers: compareReconcilers(values, demand),
+    limits: measuredLimits(plan, demand, values, catalog, context),
+    ...measuredBounds(values, plan, catalog, context),
     kinds: (list?.kinds ?? []).map(({kind, count, bytes}) => {
-      const own = stored.find(({type}) => type === kind);
-      const planned = own ? {count: own.count, meanKB: (1e3 * own.megabytes) / own.count} : null;
+      const estimate = stored.find(({type}) => type === kind);
+      const planned = estimate ? {count: estimate.count, meanKB: (1e3 * estimate.megabytes) / estimate.count} : null;
       return {kind, count, meanKB: bytes / count / 1e3, planned};
     })
   };
 }
 
-/** `measured` is null where it was not, and `problem` then says why; `paths` lead to the modelled figures in the plan. */
-function compared(
+function compareMetric(
   {id, label, unit, why}: Readonly<Record<"id" | "label" | "unit" | "why", string>>,
   {value: measured, problem}: Pick<MeasuredValue, "value" | "problem">,
   figure: number | Estimate,
   path: string
-) {
+): ComparedFigure {
   const isCertain = typeof figure === "number";
   const modelled = isCertain ? certain(figure) : figure;
   const paths = isCertain ? certain(path) : {low: `${path}.low`, likely: `${path}.likely`, high: `${path}.high`};
-  const placeOf = (value: number) => (value < modelled.low ? "below" : value > modelled.high ? "above" : "inside");
-  const place = measured === null ? null : placeOf(measured);
+  const locate = (value: number) => (value < modelled.low ? "below" : value > modelled.high ? "above" : "inside");
+  const place = measured === null ? null : locate(measured);
   return {id, label, unit, measured, modelled, paths, place, problem, why};
 }
 
-function comparedFigures(values: readonly MeasuredValue[], demand: Demand): ComparedFigure[] {
+function compareDemand(values: readonly MeasuredValue[], demand: Demand): ComparedFigure[] {
   // The query counts Machine objects, which the workers of a pool need not have.
   const comparable = values.filter(({query}) => !(query.id === "machines" && demand.pools));
   return comparable.flatMap(({query, ...found}) =>
     query.figure
-      ? compared(query, found, demand[query.figure], `demand.managementClusters.${demand.id}.${query.figure}`)
+      ? compareMetric(query, found, demand[query.figure], `demand.managementClusters.${demand.id}.${query.figure}`)
       : []
   );
 }
 
-/** The reconcilers that the model knows, one by one. Cluster API names that of topologies with a slash. */
-function comparedReconcilers(values: readonly MeasuredValue[], demand: Demand): ComparedFigure[] {
-  const each = values.find(({query}) => query.id === "reconciles")?.each ?? [];
+/**
+ * Compares the reconcile rate of each modeled reconciler. Cluster API reports the topology reconciler as
+ * topology/cluster.
+ */
+function compareReconcilers(values: readonly MeasuredValue[], demand: Demand): ComparedFigure[] {
+  const rates = values.find(({query}) => query.id === "reconciles")?.each ?? [];
   return demand.reconcilers.flatMap(({id, flag, perSecond}) => {
-    const found = each.find(({name}) => name === (id === "clustertopology" ? "topology/cluster" : id));
+    const found = rates.find(({name}) => name === (id === "clustertopology" ? "topology/cluster" : id));
     const row = {id, label: `Reconcile rate (${found?.name})`, unit: "reconciles/s", why: flag};
     const path = `demand.managementClusters.${demand.id}.reconcilers.${id}.perSecond`;
-    return found ? compared(row, {...found, problem: ""}, perSecond, path) : [];
+    return found ? compareMetric(row, {...found, problem: ""}, perSecond, path) : [];
   });
 }

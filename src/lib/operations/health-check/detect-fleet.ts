@@ -1,4 +1,4 @@
-/** Detects a fleet's infrastructure provider and MachinePools from a snapshot of its management cluster. */
+// Detects a fleet's infrastructure provider and MachinePools from a snapshot of its management cluster.
 
 import {greatest, sum} from "d3-array";
 import {fields, type Scenario, type ScenarioInput} from "../../scenario/fields.js";
@@ -6,10 +6,10 @@ import {fields, type Scenario, type ScenarioInput} from "../../scenario/fields.j
 /** Object counts by resource type, such as "machines.cluster.x-k8s.io". */
 type ObjectCounts = ReadonlyMap<string, number>;
 
-/** The MachinePools of a management cluster. */
+/** The number of MachinePools in a management cluster, and their total replicas. */
 export interface MachinePools {
   readonly count: number;
-  /** The sum of their replicas, or `undefined` if the snapshot does not record it. */
+  /** The total replicas of all MachinePools, or `undefined` if the snapshot does not record it. */
   readonly replicas: number | undefined;
 }
 
@@ -47,8 +47,8 @@ export function findProviderTypes(objects: ObjectCounts, controllers: readonly s
 }
 
 /**
- * Returns the fleet with its MachinePools. A plan has one kind of worker group, so the more numerous kind stands for all.
- * `machines` is left out if some workers were not counted, because pools need not have a Machine for each worker.
+ * Adds MachinePool inputs to a detected fleet. A plan has only one kind of worker group, so the more common kind is
+ * used. `machines` is omitted if some workers were not counted, because pools need not have a Machine for each worker.
  */
 export function withMachinePools(fleet: ScenarioInput, counts: FleetCounts): ScenarioInput {
   const {objects, pools} = counts;
@@ -77,15 +77,18 @@ function poolKind(objects: ObjectCounts, hasMachines: boolean): Scenario["worker
   return hasMachines ? "pool-machines" : "machine-pools";
 }
 
-/** Azure and Oracle have a resource type for the machines of a pool. On AWS they show only as a surplus of Machines. */
+/**
+ * Returns whether pool workers have Machine objects. Azure and Oracle have a resource type for them; on AWS, the only
+ * sign is more Machines than the control planes account for.
+ */
 function poolsHaveMachines(counts: FleetCounts, clusters: number, deployments: number): boolean {
   const {objects, controlPlaneMachines} = counts;
   if (sum(infrastructureTypes(objects, "machinepoolmachines"), ([, count]) => count) > 0) return true;
   if (deployments > 0) return false;
 
   // A rolling upgrade adds one control plane machine to a cluster.
-  const mostControlPlaneMachines = (controlPlaneMachines ?? fields.controlPlaneMachines.max * clusters) + clusters;
-  return (objects.get(`machines.${CORE_GROUP}`) ?? 0) > mostControlPlaneMachines;
+  const maxControlPlaneMachines = (controlPlaneMachines ?? fields.controlPlaneMachines.max * clusters) + clusters;
+  return (objects.get(`machines.${CORE_GROUP}`) ?? 0) > maxControlPlaneMachines;
 }
 
 function infrastructureTypes(objects: ObjectCounts, suffix: string): [string, number][] {

@@ -1,3 +1,5 @@
+// Reduces query results to measured values, and checks them against the plan's limits, targets and alert thresholds.
+
 import {greatest, least, sum} from "d3-array";
 import type {Query} from "../../catalog/operations-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
@@ -17,13 +19,15 @@ import {formatPercent} from "../../text/format.js";
 import type {Answer, Answers, Sample} from "./prometheus.js";
 import type {VerifyTexts} from "./tables.js";
 
-/** Limits that count what one query counts, whatever the model makes of it. */
-const counted: readonly string[] = ["objects-per-type", "custom-resources", "namespaces"];
+/** These limits are compared directly with a query's count, instead of with a value that the model derives. */
+const DIRECT_COUNT_LIMITS: readonly string[] = ["objects-per-type", "custom-resources", "namespaces"];
 
 /**
- * The plan's limits on what was measured in a management cluster: the very rules of the plan, on the nodes that it has
- * and not on those that it could grow to, with measured in place of modelled demand. Limits of which nothing was measured
- * are left out; where a limit has two parts, such as API server and etcd on one node, the one not measured is as modelled.
+ * Evaluates the plan's limits for a management cluster with measured instead of modeled demand. It uses the current
+ * nodes, not the largest nodes that the cluster could grow to.
+ *
+ * Limits with no measurement are omitted. If a limit combines two values, such as API server and etcd memory on one
+ * node, an unmeasured value comes from the model.
  */
 export function measuredLimits(
   plan: Plan,
@@ -33,18 +37,19 @@ export function measuredLimits(
   texts: VerifyTexts
 ): Limit[] {
   const {layout, shards} = plan.management;
-  const own = ownNodesOf(plan.scenario).map(rowOf);
-  const rows = own.length ? own : plannedNodes(plan, demand.id);
-  const replaced = withMeasured(demand, values);
+  const existingNodes = ownNodesOf(plan.scenario).map(rowOf);
+  const rows = existingNodes.length ? existingNodes : plannedNodes(plan, demand.id);
+  const measuredDemand = withMeasured(demand, values);
   const known = new Set(values.flatMap(({query, value}) => (value !== null && query.limit ? [query.limit] : [])));
+
   return evaluateAsNumbers(() => {
     const context = createSizingContext(withFixedNodes(plan.scenario), catalog);
-    const planned = limitUsage({demand: replaced, rows, layout, shards, fleetTier: plan.tier.id, context});
+    const planned = limitUsage({demand: measuredDemand, rows, layout, shards, fleetTier: plan.tier.id, context});
     const uses = planned
       .filter(({row}) => known.has(row.id))
       .flatMap((use) =>
         use.row.id === "etcd-db"
-          ? ofQuota(use, quotaThere(values, plan, texts), context)
+          ? evaluateQuotaUsage(use, resolveEtcdQuota(values, plan, texts), context)
           : measuredUse(use, values, context)
       );
     return limitsOf([{id: demand.id, region: demand.region, uses}], context);
@@ -53,29 +58,33 @@ export function measuredLimits(
 
 function measuredUse(use: LimitUse, values: readonly MeasuredValue[], context: SizingContext) {
   const {id} = use.row;
-  if (!counted.includes(id)) return [use];
+  if (!DIRECT_COUNT_LIMITS.includes(id)) return [use];
   const found = values.find(({query}) => query.limit === id);
   if (!found || found.value === null) return [];
-  const {value, of = ""} = found;
-  const ofRun = id === "objects-per-type" && objectsAgainstRun(of, value, of, context);
-  return [ofRun || limitUseOf(id, certain(value), context.limit(id), "objects", context, {of})];
+  const {value, of: seriesName = ""} = found;
+  const benchmarkUsage = id === "objects-per-type" && objectsAgainstRun(seriesName, value, seriesName, context);
+  return [benchmarkUsage || limitUseOf(id, certain(value), context.limit(id), "objects", context, {of: seriesName})];
 }
 
-/** The quota of a running etcd in GiB, and what it is called: as measured or entered. Else that of the plan, which is said. */
-function quotaThere(values: readonly MeasuredValue[], {scenario, targets}: Plan, texts: VerifyTexts) {
-  const own = measured(values, "etcd-quota") || scenario.ownNodes.etcdQuotaGiB;
+/** The etcd quota of a running cluster and its alert threshold, in GiB. */
+interface EtcdQuota {
+  readonly quota: number;
+  readonly alarm: number;
+  /** A phrase that tells the user which quota was used. */
+  readonly by: string;
+}
+
+/** Returns the etcd quota that was measured or entered, or else the planned quota. */
+function resolveEtcdQuota(values: readonly MeasuredValue[], {scenario, targets}: Plan, texts: VerifyTexts): EtcdQuota {
+  const actualQuota = measured(values, "etcd-quota") || scenario.ownNodes.etcdQuotaGiB;
   const planned = targetValue(targets, "quota") ?? 0;
-  const quota = own || planned;
+  const quota = actualQuota || planned;
   const share = (targetValue(targets, "quota-alarm") ?? 0) / planned;
-  const by = formatMessage(texts, own ? "quota/yours" : "quota/unread", {quota, share: formatPercent(share)});
+  const by = formatMessage(texts, actualQuota ? "quota/yours" : "quota/unread", {quota, share: formatPercent(share)});
   return {quota, alarm: share * quota, by};
 }
 
-function ofQuota(
-  {demand, row}: LimitUse,
-  {quota, by}: ReturnType<typeof quotaThere>,
-  context: SizingContext
-): LimitUse {
+function evaluateQuotaUsage({demand, row}: LimitUse, {quota, by}: EtcdQuota, context: SizingContext): LimitUse {
   const alarm = figure("Quota alert threshold", "MB", percentOfGib, context.rule("quota-alarm"), quota);
   return limitUseOf(row.id, demand, alarm, "MB", context, {said: {by, sentence: `${row.sentence} (${by})`}});
 }
@@ -92,22 +101,22 @@ function withMeasured(demand: Demand, values: readonly MeasuredValue[]): Demand 
     machines: machines ?? demand.machines,
     prismVms: certain(machines ?? demand.machines),
     ...(writes != null && {peakWritesPerSecond: certain(writes)}),
-    controllers: controllersWith(demand, values.find(({query}) => query.id === "controller-calls")?.each ?? [])
+    controllers: withMeasuredRates(demand, values.find(({query}) => query.id === "controller-calls")?.each ?? [])
   };
 }
 
-/** Managers with the calls that were measured; the others are left out. */
-function controllersWith({controllers}: Demand, each: readonly NamedValue[]): Demand["controllers"] {
+/** Returns the controllers that have a measured request rate, with that rate in place of the estimate. */
+function withMeasuredRates({controllers}: Demand, series: readonly NamedValue[]): Demand["controllers"] {
   return controllers.flatMap((controller) => {
-    const own = each.filter(({name}) => managerIn(name) === controller.id);
-    const calls = sum(own, ({value}) => value);
-    // which flags it really has is not known: the defaults count
-    return own.length ? [{...controller, callsPerSecond: certain(calls), tunedQps: controller.defaultQps}] : [];
+    const rates = series.filter(({name}) => managerForNamespace(name) === controller.id);
+    const calls = sum(rates, ({value}) => value);
+    // The controller's actual flags are unknown, so its default QPS limit applies.
+    return rates.length ? [{...controller, callsPerSecond: certain(calls), tunedQps: controller.defaultQps}] : [];
   });
 }
 
-/** The manager that runs in a namespace, as Cluster API and its providers install themselves. */
-function managerIn(namespace: string): Manager {
+/** Returns the controller that runs in a namespace, assuming the default namespaces of Cluster API. */
+function managerForNamespace(namespace: string): Manager {
   const known: Readonly<Record<string, Manager>> = {
     "capi-system": "core",
     "capi-kubeadm-control-plane-system": "kcp",
@@ -116,97 +125,133 @@ function managerIn(namespace: string): Manager {
   return known[namespace] ?? "infrastructure";
 }
 
-const MB_IN_GIB = 2 ** 30 / 1e6;
+const MB_PER_GIB = 2 ** 30 / 1e6;
+
+interface ThresholdChecks {
+  targets: CheckedValue[];
+  checks: CheckedValue[];
+}
 
 /**
- * What was measured against its bounds. Targets are those of the plan, whose alarm level follows the quota that is there, and
- * those of the alerts. Checks say where to stop while the fleet grows: the tighter bound is what counts as kept.
+ * Checks measured values against their thresholds.
+ *
+ * `targets` covers the plan's targets and the alert thresholds, with the etcd size threshold scaled to the actual quota.
+ * `checks` covers the thresholds at which a rollout should pause; a value passes only within the stricter of two bounds.
  */
-export function measuredBounds(values: readonly MeasuredValue[], plan: Plan, catalog: Catalog, texts: VerifyTexts) {
-  const [targets, alerts, checks]: [CheckedValue[], CheckedValue[], CheckedValue[]] = [[], [], []];
-  for (const {query, value, of, problem} of values) {
-    const held = (row: Pick<Holding, "target"> & Partial<Holding>, why: string) =>
+export function measuredBounds(
+  values: readonly MeasuredValue[],
+  plan: Plan,
+  catalog: Catalog,
+  texts: VerifyTexts
+): ThresholdChecks {
+  const targets: CheckedValue[] = [];
+  const alerts: CheckedValue[] = [];
+  const checks: CheckedValue[] = [];
+
+  for (const {query, value, of: seriesName, problem} of values) {
+    const checkAgainst = (row: Pick<TargetCheckInput, "target"> & Partial<TargetCheckInput>, why: string) =>
       checkValue({id: query.id, label: query.label, unit: query.unit, measured: value, ...row, why: problem || why});
+
     const found = plan.targets.find(({metric}) => metric === query.target);
     const target = query.target ? targetValue(plan.targets, query.target) : undefined;
     if (found && target !== undefined) {
-      const measured = value !== null && found.unit === "GiB" && query.unit === "MB" ? value / MB_IN_GIB : value;
+      const measured = value !== null && found.unit === "GiB" && query.unit === "MB" ? value / MB_PER_GIB : value;
       const row = {id: query.target, measured, unit: found.unit};
-      const quota = query.target === "quota-alarm" && quotaThere(values, plan, texts);
+      const quota = query.target === "quota-alarm" && resolveEtcdQuota(values, plan, texts);
       targets.push(
-        quota ? held({...row, target: quota.alarm}, quota.by) : held({...row, target, explain: targetPath(found)}, of)
+        quota
+          ? checkAgainst({...row, target: quota.alarm}, quota.by)
+          : checkAgainst({...row, target, explain: targetPath(found)}, seriesName)
       );
     }
-    const {alert, most} = query.alertBound ?? {};
-    if (most !== undefined) alerts.push(held({target: most}, formatMessage(texts, "alert", {of, alert})));
+
+    const {alert, most: threshold} = query.alertBound ?? {};
+    if (threshold !== undefined)
+      alerts.push(checkAgainst({target: threshold}, formatMessage(texts, "alert", {of: seriesName, alert})));
+
     const check = catalog.rolloutChecks.find(({id}) => id === query.check);
     if (!check) continue;
     const {id, label, unit, tight, loose} = check;
     const isTolerated = value !== null && value > tight && value <= loose;
-    const why = isTolerated ? formatMessage(texts, "looser", {of, loose}) : of;
-    checks.push(held({id, label, unit, target: tight, decides: false, isTolerated}, why));
+    const why = isTolerated ? formatMessage(texts, "looser", {of: seriesName, loose}) : seriesName;
+    checks.push(checkAgainst({id, label, unit, target: tight, decides: false, isTolerated}, why));
   }
+
   return {targets: [...targets, ...alerts], checks};
 }
 
+/** The result of one health check query, reduced to a single number in the query's unit. */
 export interface MeasuredValue {
   readonly query: Query;
-  /** Null where there is none; `problem` then says why. */
+  /** The measured number, or `null` if there is none, in which case `problem` gives the reason. */
   readonly value: number | null;
-  /** What the largest value is of, where an answer has several. */
+  /** The name of the series with the worst value, such as a resource type. */
   readonly of: string;
+  /** The value of every series in the query result. */
   readonly each: readonly NamedValue[];
   readonly problem: string;
 }
 
 type NamedValue = {readonly name: string; readonly value: number};
 
-/** Every query with what was measured for it, or why nothing was. Of several answers to one the worst counts. */
+/**
+ * Returns each query's measured value, or the reason that it has none. If a query has several results, the worst is
+ * used.
+ */
 export function measuredValues(queries: readonly Query[], answers: readonly Answers[]): MeasuredValue[] {
   return queries.map((query) => {
-    const found = answers.flatMap((byQuery) => byQuery.get(query.id) ?? []).map((answer) => valueIn(answer, query));
-    return worstOf(query, found) ?? found[0] ?? without(query, "not queried");
+    const found = answers
+      .flatMap((byQuery) => byQuery.get(query.id) ?? [])
+      .map((answer) => reduceAnswer(answer, query));
+    return findWorst(query, found) ?? found[0] ?? missingValue(query, "not queried");
   });
 }
 
-/** More is worse, but for what there has to be enough of. */
-const worstOf = <T extends {readonly value: number | null}>({take}: Query, all: readonly T[]) =>
+/** Returns the worst item, which is the largest unless the query measures something that needs a minimum. */
+const findWorst = <T extends {readonly value: number | null}>({take}: Query, all: readonly T[]) =>
   (take === "min" ? least : greatest)(all, ({value}: T) => value ?? Number.NaN);
 
-function valueIn(answer: Answer, query: Query): MeasuredValue {
-  if ("error" in answer) return without(query, answer.error);
+function reduceAnswer(answer: Answer, query: Query): MeasuredValue {
+  if ("error" in answer) return missingValue(query, answer.error);
   const usable = answer.samples.filter(({value}) => Number.isFinite(value) && value >= 0);
-  const each = usable.map(({labels, value}) => ({name: nameIn(query, labels), value: value / query.divisor}));
-  const top = worstOf(query, each);
-  if (!top) return without(query, unusable(answer.samples));
-  const value = query.take === "sum" ? sum(each, ({value}) => value) : top.value;
-  return {query, value, of: top.name, each, problem: ""};
+  const series = usable.map(({labels, value}) => ({
+    name: formatSeriesName(query, labels),
+    value: value / query.divisor
+  }));
+  const top = findWorst(query, series);
+  if (!top) return missingValue(query, explainUnusableSamples(answer.samples));
+  const value = query.take === "sum" ? sum(series, ({value}) => value) : top.value;
+  return {query, value, of: top.name, each: series, problem: ""};
 }
 
-function nameIn({by}: Query, labels: Sample["labels"]): string {
+function formatSeriesName({by}: Query, labels: Sample["labels"]): string {
   const [name, group, verb] = [by, "group", "verb"].map((label) => labels.get(label));
   return `${name ?? ""}${group ? `.${group}` : ""}${verb ? ` ${verb}` : ""}`;
 }
 
-function unusable(samples: readonly Sample[]): string {
+function explainUnusableSamples(samples: readonly Sample[]): string {
   if (!samples.length) return "no data: no scrape target exposes this metric";
   if (samples.some(({value}) => value < 0)) return "negative value: the API server could not count the objects";
   if (samples.some(({value}) => value === Number.POSITIVE_INFINITY)) return "infinite value: the query divided by zero";
   return "NaN: no activity in the query window";
 }
 
-function without(query: Query, problem: string): MeasuredValue {
+function missingValue(query: Query, problem: string): MeasuredValue {
   return {query, value: null, of: "", each: [], problem};
 }
 
+/** Returns the measured value of the query with this id, or `null` if it was not measured. */
 export function measured(values: readonly MeasuredValue[], id: string): number | null {
   return values.find(({query}) => query.id === id)?.value ?? null;
 }
 
-/** The nodes of a management cluster as they are bought, or as the bill asks for them where they have no price. */
+/**
+ * Returns a management cluster's planned nodes, with the purchased instance sizes if priced and otherwise the BOM
+ * sizes.
+ */
 export function plannedNodes({bill, bought}: PlanValues, managementCluster: string): SizedNodes[] {
-  const own = bill.filter((line) => line.managementCluster === managementCluster && line.instances === undefined);
-  return own.map((line) => {
+  const lines = bill.filter((line) => line.managementCluster === managementCluster && line.instances === undefined);
+  return lines.map((line) => {
     const machines = bought?.lines.find(({lineId}) => lineId === line.id);
     if (!machines) return line;
     const {count, vcpu, memoryGiB} = machines;
@@ -214,41 +259,45 @@ export function plannedNodes({bill, bought}: PlanValues, managementCluster: stri
   });
 }
 
+/** The result of comparing one measured value with its target. */
 export interface CheckedValue {
   readonly id: string;
   readonly label: string;
-  /** Null where it was not measured; `why` then says so. */
+  /** The measured value, or `null` if there is none, in which case `why` gives the reason. */
   readonly measured: number | null;
   readonly target: number;
   readonly unit: string;
+  /** Whether the target is a minimum rather than a maximum. */
   readonly atLeast: boolean;
-  /** How far the target is kept, as a share of it; below 0 it is missed. */
+  /** The margin to the target as a fraction of the target. It is negative if the target is missed. */
   readonly margin: number | null;
   readonly status: "pass" | "fail" | "not measured";
-  /** Whether missing it fails the plan; the others are there to see. */
+  /** Whether missing this target fails the health check. If not, the row is informational. */
   readonly decides: boolean;
   readonly why: string;
-  /** Whether a value beyond the bound still lies within a looser one. */
+  /** Whether the value misses the target but is within a looser, tolerated bound. */
   readonly isTolerated?: boolean;
-  /** The path of the target in the plan, where it stands there. */
+  /** The explanation path of the target, if the target comes from the plan. */
   readonly explain?: string;
 }
 
-type Holding = Omit<CheckedValue, "margin" | "status" | "atLeast" | "decides" | "why"> & Partial<CheckedValue>;
+type TargetCheckInput = Omit<CheckedValue, "margin" | "status" | "atLeast" | "decides" | "why"> & Partial<CheckedValue>;
 
-export function checkValue(row: Holding): CheckedValue {
+/** Compares a measured value with its target, which is a maximum by default, and adds the margin and status. */
+export function checkValue(row: TargetCheckInput): CheckedValue {
   const {atLeast = false, decides = true, why = "", measured, target, ...rest} = row;
-  const margin = measured === null ? null : marginOf(measured, target, atLeast);
+  const margin = measured === null ? null : computeMargin(measured, target, atLeast);
   const status = margin === null ? "not measured" : margin >= 0 ? "pass" : "fail";
   return {...rest, measured, target, atLeast, decides, why, margin, status};
 }
 
-function marginOf(measured: number, target: number, atLeast: boolean): number {
+function computeMargin(measured: number, target: number, atLeast: boolean): number {
   if (measured === target) return 0;
   const over = target ? (measured - target) / target : Math.sign(measured);
   return atLeast ? over : -over;
 }
 
+/** Returns the checks that missed their target, excluding informational ones. */
 export function failedChecks(rows: readonly CheckedValue[]): CheckedValue[] {
   return rows.filter(({decides, status}) => decides && status === "fail");
 }

@@ -1,7 +1,9 @@
+// Reads snapshot files, and arranges their snapshots into the history of one management cluster.
+
 import {sort} from "d3-array";
 import {formatMessage} from "../../model/messages.js";
 import {withErrorPrefix} from "../../text/parse.js";
-import {readCluster} from "./cluster.js";
+import {type OwnCluster, readCluster} from "./cluster.js";
 import type {VerifyTexts} from "./tables.js";
 
 export interface TextFile {
@@ -9,48 +11,72 @@ export interface TextFile {
   readonly text: string;
 }
 
-export type Look = ReturnType<typeof readLooks>[number];
-
-/**
- * Reads the looks at a cluster that a file has: one, or the weeks of the CronJob one after the other.
- *
- * @throws Error with one line of what is wrong with the file and what to do instead
- */
-export function readLooks({name, text}: TextFile) {
-  const parts = text.split(/(?<=^end \d+\s+)(?=headroom-cluster )/m);
-  const called = (index: number) => (parts.length > 1 ? `snapshot ${index + 1} of ${parts.length}:` : "");
-  return parts.map((part, index) => ({...withErrorPrefix(called(index), () => readCluster(part)), file: name}));
+/** A management cluster snapshot with the name of the file that it came from. */
+export interface Look extends OwnCluster {
+  file: string;
 }
 
-/** Without fingerprints, clusters that have no provider of infrastructure in common are taken for two. */
+/** The snapshots of one management cluster over time. */
+interface SnapshotHistory {
+  /** The snapshots, oldest first and without duplicates. */
+  looks: Look[];
+  /** Sentences about snapshots that were ignored because they are duplicates or have no date. */
+  notes: string[];
+  /** A warning that some snapshots are from a different cluster, or "" if none are. */
+  mixed: string;
+}
+
+/**
+ * Parses a file that contains one snapshot, or several that the weekly CronJob has appended.
+ *
+ * @throws Error with a one-line description of the problem and how to fix it
+ */
+export function readLooks({name, text}: TextFile): Look[] {
+  const sections = text.split(/(?<=^end \d+\s+)(?=headroom-cluster )/m);
+  const errorPrefix = (index: number) => (sections.length > 1 ? `snapshot ${index + 1} of ${sections.length}:` : "");
+  return sections.map((section, index) => ({
+    ...withErrorPrefix(errorPrefix(index), () => readCluster(section)),
+    file: name
+  }));
+}
+
+/**
+ * Returns whether two snapshots are from different clusters. Without fingerprints, clusters count as different if they
+ * have no infrastructure provider in common.
+ */
 function isOtherCluster(a: Look, b: Look): boolean {
   if (a.fingerprint && b.fingerprint) return a.fingerprint !== b.fingerprint;
-  const [own = [], others = []] = [a, b].map(({managers}) =>
+  const [providersA = [], providersB = []] = [a, b].map(({managers}) =>
     managers.flatMap(({provider}) => (provider.startsWith("infrastructure-") ? provider : []))
   );
-  return own.length > 0 && others.length > 0 && !own.some((provider) => others.includes(provider));
+  return (
+    providersA.length > 0 && providersB.length > 0 && !providersA.some((provider) => providersB.includes(provider))
+  );
 }
 
 /**
- * The looks at the cluster of the last one that is given, the oldest first, and each once. `notes` say what was left out,
- * and `mixed` that there are looks at another cluster.
+ * Returns the history of the cluster that the last snapshot in the list belongs to, and reports any ignored snapshots.
  */
-export function seriesOf(given: readonly Look[], texts: VerifyTexts) {
-  const last = given.at(-1);
-  const other = last && given.find((look) => isOtherCluster(look, last));
-  const own = given.filter((look) => last && !isOtherCluster(look, last));
-  const dated = sort(own, ({taken}) => taken).filter(({taken}) => taken);
-  const looks = dated.length ? dated.filter(({taken}, index) => taken !== dated[index + 1]?.taken) : own.slice(-1);
-  const notes = own.flatMap((look) => {
-    const same = look.taken && looks.find(({taken}) => taken === look.taken)?.file;
-    if (looks.includes(look)) return [];
-    return formatMessage(texts, `looks/${same ? "twice" : "undated"}`, {
-      file: look.file,
-      same: same !== look.file && same
+export function seriesOf(snapshots: readonly Look[], texts: VerifyTexts): SnapshotHistory {
+  const last = snapshots.at(-1);
+  const other = last && snapshots.find((snapshot) => isOtherCluster(snapshot, last));
+  const sameCluster = snapshots.filter((snapshot) => last && !isOtherCluster(snapshot, last));
+  const dated = sort(sameCluster, ({taken}) => taken).filter(({taken}) => taken);
+  const history = dated.length
+    ? dated.filter(({taken}, index) => taken !== dated[index + 1]?.taken)
+    : sameCluster.slice(-1);
+
+  const notes = sameCluster.flatMap((snapshot) => {
+    const duplicateFile = snapshot.taken && history.find(({taken}) => taken === snapshot.taken)?.file;
+    if (history.includes(snapshot)) return [];
+    return formatMessage(texts, `looks/${duplicateFile ? "twice" : "undated"}`, {
+      file: snapshot.file,
+      same: duplicateFile !== snapshot.file && duplicateFile
     });
   });
   const mixed = other
     ? formatMessage(texts, "looks/mixed", {one: other.file, other: other.file !== last.file && last.file})
     : "";
-  return {looks, notes: [...new Set(notes)], mixed};
+
+  return {looks: history, notes: [...new Set(notes)], mixed};
 }

@@ -1,40 +1,64 @@
+// Reads the files that a user supplies for a health check, and checks their measurements against a plan.
+
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
+import type {ScenarioInput} from "../../scenario/fields.js";
 import {parseScenarioFile} from "../../scenario/file.js";
 import {errorMessage} from "../../text/parse.js";
 import type {OwnCluster} from "./cluster.js";
 import {type Against, measuredAgainst} from "./compare.js";
 import {checkFio, type FioResult, readFio} from "./fio.js";
-import {readLooks, seriesOf, type TextFile} from "./looks.js";
+import {type Look, readLooks, seriesOf, type TextFile} from "./looks.js";
 import {countObjects, type ListedObjects, readObjectLists} from "./objects.js";
 import {type Answers, readPrometheus} from "./prometheus.js";
 import type {VerifyTables} from "./tables.js";
 import type {Results} from "./verdict.js";
 
-/** What was measured of a real management cluster; undefined is what nobody measured. */
+/** The measurements of a running management cluster. A field is `undefined` if that kind of file was not supplied. */
 export interface Measurements {
+  /** The newest snapshot of the management cluster. */
   readonly own?: OwnCluster | undefined;
   readonly fio?: readonly FioResult[] | undefined;
   readonly answers?: readonly Answers[] | undefined;
   readonly lists?: readonly ListedObjects[] | undefined;
 }
 
-export function resultsOf({own, fio, answers, lists}: Measurements, plan: Plan, against: Against): Results {
-  const all = own || answers ? [...(own ? [own.answers] : []), ...(answers ?? [])] : undefined;
+/** The parsed contents of all files that were supplied for a health check. */
+export interface LoadedFiles extends Required<Measurements> {
+  /** The snapshots of the management cluster, oldest first. */
+  readonly looks: Look[];
+  /** The scenario of the baseline plan, or `undefined` if no plan or scenario file was supplied. */
+  readonly madeBy: ScenarioInput | undefined;
+  /** Messages about files that could not be read or were ignored. Each message names its file. */
+  readonly problems: string[];
+}
+
+/** The format of a health check input file. `looks` are snapshots, and `foreign` is an unrecognized format. */
+type MeasurementFileKind = "looks" | "plan" | "fio" | "lists" | "answers" | "foreign";
+
+/** Checks a cluster's snapshot, fio results, Prometheus results and object lists against a plan. */
+export function resultsOf({own: snapshot, fio, answers, lists}: Measurements, plan: Plan, context: Against): Results {
+  const queryResults = snapshot || answers ? [...(snapshot ? [snapshot.answers] : []), ...(answers ?? [])] : undefined;
   const list = lists && countObjects(lists);
-  const read = {cluster: own !== undefined, fio: fio?.length ?? 0, prometheus: answers?.length ?? 0};
+  const read = {cluster: snapshot !== undefined, fio: fio?.length ?? 0, prometheus: answers?.length ?? 0};
   return {
-    fio: fio && checkFio(fio, plan, against),
-    measured: all?.length || list ? measuredAgainst(plan, all ?? [], against, list) : undefined,
+    fio: fio && checkFio(fio, plan, context),
+    measured: queryResults?.length || list ? measuredAgainst(plan, queryResults ?? [], context, list) : undefined,
     read: {...read, objects: list?.lists ?? 0, repeatedObjects: list?.repeated ?? 0}
   };
 }
 
-/** Reads files of any kind by what is in them; a problem names its file. Of the looks at a cluster `own` is the newest. */
-export function readMeasurements(files: readonly TextFile[], tables: Pick<VerifyTables, "queries" | "sentences">) {
+/**
+ * Parses health check input files, detecting each format from its content. Errors are collected in `problems`, not
+ * thrown.
+ */
+export function readMeasurements(
+  files: readonly TextFile[],
+  tables: Pick<VerifyTables, "queries" | "sentences">
+): LoadedFiles {
   const problems: string[] = [];
-  const read = <T>(kind: ReturnType<typeof kindOf>, parse: (file: TextFile) => readonly T[]) => {
-    const all = files.flatMap((file) => {
+  const read = <T>(kind: MeasurementFileKind, parse: (file: TextFile) => readonly T[]) => {
+    const parsed = files.flatMap((file) => {
       try {
         return kindOf(file) === kind ? parse(file) : [];
       } catch (error) {
@@ -42,13 +66,17 @@ export function readMeasurements(files: readonly TextFile[], tables: Pick<Verify
         return [];
       }
     });
-    return all.length ? all : undefined;
+    return parsed.length ? parsed : undefined;
   };
-  const {looks, notes, mixed} = seriesOf(read("looks", readLooks) ?? [], tables);
-  const foreign = read("foreign", ({name}) => [name]);
-  if (foreign) problems.push(formatMessage(tables, "foreign", {foreign}));
+
+  const {looks: snapshots, notes, mixed} = seriesOf(read("looks", readLooks) ?? [], tables);
+  const unrecognized = read("foreign", ({name}) => [name]);
+  if (unrecognized) problems.push(formatMessage(tables, "foreign", {foreign: unrecognized}));
+
   return {
-    ...{looks, own: looks.at(-1), madeBy: read("plan", ({text}) => [parseScenarioFile(text).input])?.at(-1)},
+    looks: snapshots,
+    own: snapshots.at(-1),
+    madeBy: read("plan", ({text}) => [parseScenarioFile(text).input])?.at(-1),
     fio: read("fio", ({name, text}) => readFio(text, files.length > 1 ? name : "")),
     lists: read("lists", ({text}) => readObjectLists(text)),
     answers: read("answers", ({name, text}) => readPrometheus(text, tables.queries, name)),
@@ -56,7 +84,7 @@ export function readMeasurements(files: readonly TextFile[], tables: Pick<Verify
   };
 }
 
-export function kindOf({text}: TextFile) {
+export function kindOf({text}: TextFile): MeasurementFileKind {
   if (/^\ufeff?\s*headroom-cluster /.test(text)) return "looks";
   if (/"schema":\s*"headroom[.](?:scenario|plan)\//.test(text)) return "plan";
   if (text.includes('"fio version"')) return "fio";

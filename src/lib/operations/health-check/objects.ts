@@ -1,3 +1,5 @@
+// Parses lists of Cluster API objects, and totals their counts and sizes by kind.
+
 import {flatGroup, groups, sum} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
 import type {Provider} from "../../catalog/vocabulary.js";
@@ -9,17 +11,20 @@ import {isObject} from "../../text/parse.js";
 import {type Answers, answersFrom} from "./prometheus.js";
 import {type JsonDocument, readDocuments, textOf} from "./result-file.js";
 
-/** The largest list that is read. An object takes about 100 bytes as the script writes it, and 15 kB as kubectl does. */
+/**
+ * The size limit for an object list file. An object takes about 100 bytes in the script's format and 15 kB in
+ * kubectl's.
+ */
 export const MOST_LIST_BYTES = 400_000_000;
 
-const instead = "Create the list with headroom-objects.sh, which you can get from headroom verify --print kubectl";
+const FIX_HINT = "Create the list with headroom-objects.sh, which you can get from headroom verify --print kubectl";
 
 interface ListedObject {
   readonly kind: string;
   readonly group: string;
-  /** What no other object has, in whatever list it stands; "" where the list does not tell. */
+  /** An identifier that is unique across all lists, or "" if the list provides none. */
   readonly id: string;
-  /** As the API server stores it: without the blanks that kubectl adds. */
+  /** The stored size of the object, without the whitespace that kubectl adds. */
   readonly bytes: number;
   readonly isControlPlaneMachine: boolean;
 }
@@ -30,66 +35,72 @@ const GROUP = "cluster.x-k8s.io";
 const CONTROL_PLANE = `${GROUP}/control-plane`;
 
 /**
- * Reads lists of Cluster API's objects, as of several namespaces or management clusters one after the other: those that
- * the script writes, and those of `kubectl get … --output json`.
+ * Parses one or more concatenated object lists from headroom-objects.sh or `kubectl get … --output json`.
  *
- * @throws Error with one line of what is wrong with the file and what to do instead
+ * @throws Error with a one-line description of the problem and how to fix it
  */
 export function readObjectLists(text: string): ListedObject[][] {
-  const whole = textOf(text, MOST_LIST_BYTES, instead);
-  return /^[[{]/.test(whole) || !WRITTEN.test(whole) ? listsOfKubectl(whole) : listsOfScript(whole);
+  const content = textOf(text, MOST_LIST_BYTES, FIX_HINT);
+  return /^[[{]/.test(content) || !SCRIPT_LIST_START.test(content)
+    ? parseKubectlLists(content)
+    : parseScriptLists(content);
 }
 
-/** How a list of the script begins, also where it has no object. */
-const WRITTEN = /^(?:\S+\/v\w+ \S+ |objects \d|not listed: )/;
-const OBJECT = /^(\S+)\/v\w+ (\S+) ([\w-]+) (\d+) ([01])$/;
+/** Matches the start of a list from headroom-objects.sh, including an empty one. */
+const SCRIPT_LIST_START = /^(?:\S+\/v\w+ \S+ |objects \d|not listed: )/;
+const OBJECT_LINE = /^(\S+)\/v\w+ (\S+) ([\w-]+) (\d+) ([01])$/;
 
-function listsOfScript(text: string): ListedObject[][] {
+function parseScriptLists(text: string): ListedObject[][] {
   const lists: ListedObject[][] = [];
   let objects: ListedObject[] = [];
-  for (const [index, written] of text.split(/\r\n?|\n/).entries()) {
-    const line = written.trim();
-    const [, group = "", kind = "", id = "", bytes, isControlPlane] = OBJECT.exec(line) ?? [];
+  for (const [index, rawLine] of text.split(/\r\n?|\n/).entries()) {
+    const line = rawLine.trim();
+    const [, group = "", kind = "", id = "", bytes, isControlPlane] = OBJECT_LINE.exec(line) ?? [];
     if (kind) {
       const isControlPlaneMachine = kind === "Machine" && isControlPlane === "1";
       objects.push({kind, group, id, bytes: Number(bytes), isControlPlaneMachine});
     } else if (line === `objects ${objects.length}`) {
       lists.push(objects);
       objects = [];
-    } else if (line) throw new Error(`line ${index + 1} is invalid: ${JSON.stringify(line.slice(0, 60))}. ${instead}`);
+    } else if (line) throw new Error(`line ${index + 1} is invalid: ${JSON.stringify(line.slice(0, 60))}. ${FIX_HINT}`);
   }
+
   if (objects.length)
-    throw new Error(`the list is truncated after ${formatCount(objects.length, "objects")}. ${instead}`);
-  if (lists.every((list) => !list.length)) throw new Error(EMPTY);
+    throw new Error(`the list is truncated after ${formatCount(objects.length, "objects")}. ${FIX_HINT}`);
+  if (lists.every((list) => !list.length)) throw new Error(EMPTY_LIST_MESSAGE);
   return lists;
 }
 
-const EMPTY = "the list is empty. Query the management cluster as a user who can list Cluster API objects";
+const EMPTY_LIST_MESSAGE = "the list is empty. Query the management cluster as a user who can list Cluster API objects";
 
-function listsOfKubectl(text: string): ListedObject[][] {
-  const documents = readDocuments(text, {most: MOST_LIST_BYTES, instead, key: "apiVersion"});
-  const lists = documents.flatMap(itemsOf);
-  if (!lists.length) throw new Error(`not a list of Kubernetes objects. ${instead}`);
+function parseKubectlLists(text: string): ListedObject[][] {
+  const documents = readDocuments(text, {most: MOST_LIST_BYTES, instead: FIX_HINT, key: "apiVersion"});
+  const lists = documents.flatMap(extractItems);
+  if (!lists.length) throw new Error(`not a list of Kubernetes objects. ${FIX_HINT}`);
   const all = lists.flat();
-  if (!all.length) throw new Error(EMPTY);
-  const listed = lists.map((objects) => objects.filter((object) => groupOf(object).endsWith(GROUP)).map(listedObject));
-  if (listed.every((list) => !list.length)) throw new Error(`${foreign(all)}. ${instead}`);
+  if (!all.length) throw new Error(EMPTY_LIST_MESSAGE);
+
+  const listed = lists.map((objects) =>
+    objects.filter((object) => getApiGroup(object).endsWith(GROUP)).map(toListedObject)
+  );
+  if (listed.every((list) => !list.length)) throw new Error(`${describeUnrelatedList(all)}. ${FIX_HINT}`);
   return listed;
 }
 
-type Listed = Readonly<Record<string, unknown>>;
+type RawObject = Readonly<Record<string, unknown>>;
 
-function itemsOf(document: JsonDocument): Listed[][] {
-  const items = isObject(document) ? document.items : document; // `jq .items` leaves the list alone
-  if (Array.isArray(items)) return [items.map(checkedObject)];
+function extractItems(document: JsonDocument): RawObject[][] {
+  // The output of `jq .items` is a bare array.
+  const items = isObject(document) ? document.items : document;
+  if (Array.isArray(items)) return [items.map(validateObject)];
   if (!isObject(document)) return [];
   return typeof document.kind === "string" && typeof document.apiVersion === "string" ? [[document]] : [];
 }
 
 const KIND = /^[A-Z][A-Z\d]*[a-z][A-Za-z\d]*$/;
 
-/** A kind that no API server has would be counted as one of its own, and be missing from its real one. */
-function checkedObject(object: unknown, index: number): Listed {
+/** Validates an object's kind, because a malformed kind would be counted separately from the real one. */
+function validateObject(object: unknown, index: number): RawObject {
   if (!isObject(object)) throw new Error(`items[${index}] must be an object`);
   if (typeof object.kind !== "string" || !KIND.test(object.kind))
     throw new Error(
@@ -98,10 +109,11 @@ function checkedObject(object: unknown, index: number): Listed {
   return object;
 }
 
-function listedObject(object: Listed): ListedObject {
+function toListedObject(object: RawObject): ListedObject {
   const metadata = isObject(object.metadata) ? object.metadata : {};
   const {uid, namespace, name, creationTimestamp, labels} = metadata;
-  const [kind, group] = [String(object.kind), groupOf(object)];
+  const kind = String(object.kind);
+  const group = getApiGroup(object);
   const isNamed = typeof name === "string";
   return {
     kind,
@@ -112,64 +124,99 @@ function listedObject(object: Listed): ListedObject {
   };
 }
 
-function groupOf({apiVersion}: Listed): string {
+function getApiGroup({apiVersion}: RawObject): string {
   return String(apiVersion).split("/").at(-2) ?? "";
 }
 
-function foreign(objects: readonly Listed[]): string {
+function describeUnrelatedList(objects: readonly RawObject[]): string {
   const kind = String(objects[0]?.kind).slice(0, 40);
   return `the list has no Cluster API objects (found ${formatCount(objects.length, "objects")}, starting with kind ${kind})`;
 }
 
-export type ObjectList = ReturnType<typeof countObjects>;
-type ListedKind = ObjectList["kinds"][number];
+/** The number and total size of the listed objects of one kind. */
+interface ListedKind {
+  kind: string;
+  group: string;
+  count: number;
+  bytes: number;
+}
 
-/** Counts and weighs the objects of lists, each once, the kind that takes most first. */
-export function countObjects(lists: readonly ListedObjects[]) {
+/** The totals of one or more lists of Cluster API objects. */
+export interface ObjectList {
+  /** The number of lists that were read. */
+  lists: number;
+  /** The number of duplicate entries, which are excluded from the totals. */
+  repeated: number;
+  /** The totals for each kind, ordered by size with the largest first. */
+  kinds: ListedKind[];
+  controlPlaneMachines: number;
+}
+
+/** Totals the count and size of the objects in several lists by kind, counting each object once. */
+export function countObjects(lists: readonly ListedObjects[]): ObjectList {
   const all = lists.flat();
   const objects = [
-    ...new Map(all.map((one, index) => [one.id ? `${one.kind}.${one.group} ${one.id}` : index, one])).values()
+    ...new Map(
+      all.map((object, index) => [object.id ? `${object.kind}.${object.group} ${object.id}` : index, object])
+    ).values()
   ];
   const kinds = flatGroup(
     objects,
     ({kind}) => kind,
     ({group}) => group
-  ).map(([kind, group, alike]) => {
-    return {kind, group, count: alike.length, bytes: sum(alike, ({bytes}) => bytes)};
+  ).map(([kind, group, members]) => {
+    return {kind, group, count: members.length, bytes: sum(members, ({bytes}) => bytes)};
   });
   return {
     lists: lists.length,
-    /** Objects that stand in several lists, or several times in one; they count once. */
     repeated: all.length - objects.length,
     kinds: kinds.sort((a, b) => b.bytes - a.bytes),
     controlPlaneMachines: objects.filter(({isControlPlaneMachine}) => isControlPlaneMachine).length
   };
 }
 
-/** What a list of objects says to the queries that count them, so that both are held against a plan alike. */
+/**
+ * Converts object list totals to results of the equivalent Prometheus queries, so that both are checked in the same
+ * way.
+ */
 export function answersOfList({kinds, controlPlaneMachines}: ObjectList): Answers {
   const count = (name: string) => kinds.find(({kind, group}) => kind === name && group === GROUP)?.count;
-  const typed = ({kind, group, count}: ListedKind) => [`${kind.toLowerCase()}s.${group}`, count] as const;
-  const layers = [GROUP, `infrastructure.${GROUP}`, `bootstrap.${GROUP}`]; // a list of all kinds has each of them
-  const isWhole = layers.every((name) => kinds.some(({group}) => group === name));
+  const toTypeCount = ({kind, group, count}: ListedKind) => [`${kind.toLowerCase()}s.${group}`, count] as const;
+  // A list is complete only if it has objects from each of these API groups.
+  const layers = [GROUP, `infrastructure.${GROUP}`, `bootstrap.${GROUP}`];
+  const isComplete = layers.every((name) => kinds.some(({group}) => group === name));
   return answersFrom({
     clusters: count("Cluster"),
     machines: count("Machine"),
     "machine-deployments": count("MachineDeployment"),
     "control-plane-machines": count("Machine") && controlPlaneMachines,
-    "capi-resources": isWhole ? sum(kinds, (kind) => kind.count) : undefined,
-    "largest-type": [typed(kinds.reduce((most, kind) => (kind.count > most.count ? kind : most)))],
-    provider: kinds.filter(({kind, group}) => group === layers[1] && kind.endsWith("Machine")).map(typed)
+    "capi-resources": isComplete ? sum(kinds, (kind) => kind.count) : undefined,
+    "largest-type": [toTypeCount(kinds.reduce((largest, kind) => (kind.count > largest.count ? kind : largest)))],
+    provider: kinds.filter(({kind, group}) => group === layers[1] && kind.endsWith("Machine")).map(toTypeCount)
   });
 }
 
-/** What a management cluster stores, type by type, the largest first: which kind fills the database. */
-export function storedByKind(load: Evaluated<ClusterLoad>, provider: Provider, catalog: Pick<Catalog, "objectKinds">) {
+/** The estimated number and total size of the objects of one kind in etcd. */
+interface StoredKind {
+  type: string;
+  customResource: boolean;
+  count: number;
+  megabytes: number;
+}
+
+/** Estimates the count and size in MB of each kind in a management cluster's etcd, with the largest kind first. */
+export function storedByKind(
+  load: Evaluated<ClusterLoad>,
+  provider: Provider,
+  catalog: Pick<Catalog, "objectKinds">
+): StoredKind[] {
   const units = evaluateAsNumbers(() => unitsOf(load));
   const stored = kindsOf(catalog, provider).filter(({per}) => units[per] !== undefined);
-  const countOf = ({count, per}: (typeof stored)[number]) => count * (units[per] ?? 0);
+  const countInstances = ({count, per}: (typeof stored)[number]) => count * (units[per] ?? 0);
   const kinds = groups(stored, ({type}) => type).map(([type, rows]) => ({
-    ...{type, customResource: rows.some(({customResource}) => customResource), count: sum(rows, countOf)},
+    type,
+    customResource: rows.some(({customResource}) => customResource),
+    count: sum(rows, countInstances),
     megabytes: sum(rows, (row) => (bytesOfKind(row) * (units[row.per] ?? 0)) / 1e6)
   }));
   return kinds.sort((a, b) => b.megabytes - a.megabytes);

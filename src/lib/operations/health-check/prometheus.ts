@@ -1,3 +1,5 @@
+// Builds the script that queries Prometheus for a health check, and parses the results in several formats.
+
 import type {Query} from "../../catalog/operations-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import type {Plan} from "../../plan/plan.js";
@@ -11,36 +13,45 @@ import type {VerifyTables} from "./tables.js";
 /** Excludes forwarded series for every plan, because the script is often printed before the fleet is known. */
 const localQuery = (query: string): string => addMatcher(query, LOCAL_SERIES_MATCHER);
 
-/** A script that asks a Prometheus every query and writes the answers into one file, as `readPrometheus` takes it. */
+/** Builds a shell script that runs every health check query against Prometheus and writes the results to one file. */
 export function promqlScript(
   {scenario}: Plan,
   {queries, promqlScript: script}: Pick<VerifyTables, "queries" | "promqlScript">,
   catalog: Catalog
 ): string {
   const fleet = `${formatCount(scenario.clusters, "clusters")} and ${formatCount(scenario.machines, "machines")}`;
-  const asked = queries.map(({id, query}) => `ask ${id} '${withWindows(localQuery(query), scenario, catalog)}'`);
-  return script.replace("FLEET", fleet).replace("QUERIES", () => asked.join("\n"));
+  const commands = queries.map(({id, query}) => `ask ${id} '${withWindows(localQuery(query), scenario, catalog)}'`);
+  return script.replace("FLEET", fleet).replace("QUERIES", () => commands.join("\n"));
 }
 
-/** One value of an answer with its labels; NaN and infinite ones are kept, for they mean something. */
+/**
+ * One value from a Prometheus query, with its labels. NaN and infinite values are preserved, because they explain
+ * missing data.
+ */
 export interface Sample {
   readonly labels: ReadonlyMap<string, string>;
   readonly value: number;
 }
 
-/** What Prometheus said to a query: values, none of them where nothing exposes the metric, or an error. */
+/**
+ * The result of one Prometheus query: either an error or its samples, which are empty if no target exposes the metric.
+ */
 export type Answer = {readonly samples: readonly Sample[]} | {readonly error: string};
 
-/** By the ids of their queries. */
+/** A set of Prometheus query results, keyed by query id. */
 export type Answers = ReadonlyMap<string, Answer>;
 
-/** Figures that were counted otherwise, by the ids of the queries that ask for the same: one number, or one for each type. */
+/**
+ * Wraps values from another source as Prometheus results. Each query id maps to one number or to counts by resource
+ * type.
+ */
 export function answersFrom(
   figures: Readonly<Record<string, number | readonly (readonly [type: string, count: number])[] | undefined>>
 ): Answers {
   const answers = Object.entries(figures).flatMap(([id, figure = []]): [string, Answer][] => {
     const samples = (typeof figure === "number" ? [["", figure] as const] : figure).map(([type, value]) => {
-      const [resource = "", ...group] = type.split("."); // as the API server's metrics name a type
+      // The API server's metrics split a type into resource and group labels.
+      const [resource = "", ...group] = type.split(".");
       return {labels: new Map(Object.entries(type ? {resource, group: group.join(".")} : {})), value};
     });
     return samples.length ? [[id, {samples}]] : [];
@@ -48,31 +59,32 @@ export function answersFrom(
   return new Map(answers);
 }
 
-const byScript = "Run headroom-promql.sh, or save a response from the Prometheus /api/v1/query endpoint";
+const FIX_HINT = "Run headroom-promql.sh, or save a response from the Prometheus /api/v1/query endpoint";
 
 /**
- * Reads answers of the HTTP API of Prometheus: an object or a list of several, as the script writes it, or a single
- * one as it came, of which the name of the file says to which query it belongs. A file may have several of these.
+ * Parses a file of Prometheus query results. It accepts the output of headroom-promql.sh, or a single API or promtool
+ * response whose file name is the query id. A file can contain several concatenated documents.
  *
- * @throws Error with one line of what is wrong with the file; an error in a single answer stays with its query
+ * @throws Error with a one-line description if the file is invalid; a failed query is returned as that query's result
  */
 export function readPrometheus(text: string, queries: readonly Query[], fileName = ""): Answers[] {
-  const ofPromtool = answerOfPromtool(text);
-  const documents = ofPromtool ? [ofPromtool] : readDocuments(text, {instead: byScript, key: "status"});
+  const promtoolResponse = parsePromtoolOutput(text);
+  const documents = promtoolResponse ? [promtoolResponse] : readDocuments(text, {instead: FIX_HINT, key: "status"});
   const entries = documents.map((document) => {
-    const answer = answerIn(document);
-    return answer ? single(answer, queries, fileName) : entriesOf(document);
+    const answer = asSingleResponse(document);
+    return answer ? labelByFileName(answer, queries, fileName) : listEntries(document);
   });
-  const known = entries.flatMap((named) => answersIn(named, queries));
+
+  const known = entries.flatMap((namedResults) => groupByQuery(namedResults, queries));
   if (known.length) return known;
   const [first] = entries.flat().map(([name]) => name.slice(0, 80));
-  throw new Error(`no result matches a Headroom query${first === undefined ? "" : ` (found ${first})`}. ${byScript}`);
+  throw new Error(`no result matches a Headroom query${first === undefined ? "" : ` (found ${first})`}. ${FIX_HINT}`);
 }
 
-/** The answers of a document; those to a query that was asked twice are answers of their own. */
-function answersIn(named: readonly [string, unknown][], queries: readonly Query[]): Answers[] {
+/** Groups a document's results by query id. If a query appears twice, the repeat goes into an additional set. */
+function groupByQuery(namedResults: readonly [string, unknown][], queries: readonly Query[]): Answers[] {
   const sets: Map<string, Answer>[] = [];
-  for (const [name, content] of named) {
+  for (const [name, content] of namedResults) {
     const query = queries.find(({id, query}) => id === name || query === name || localQuery(query) === name);
     if (!query) continue;
     if (sets.every((set) => set.has(query.id))) sets.push(new Map());
@@ -81,8 +93,10 @@ function answersIn(named: readonly [string, unknown][], queries: readonly Query[
   return sets;
 }
 
-/** The answer that a file is as a whole: as the API gives it, its data alone, or its result alone as promtool writes it. */
-function answerIn(content: JsonDocument): object | undefined {
+/**
+ * Returns a document as one API response if it is a response, its `data` field or its `result` array, else `undefined`.
+ */
+function asSingleResponse(content: JsonDocument): object | undefined {
   if (Array.isArray(content)) {
     const isResult =
       content.length > 0 && content.every((entry) => isObject(entry) && ("value" in entry || "values" in entry));
@@ -93,7 +107,7 @@ function answerIn(content: JsonDocument): object | undefined {
   return typeof content.status === "string" && ("data" in content || "error" in content) ? content : undefined;
 }
 
-function single(content: unknown, queries: readonly Query[], fileName: string): [string, unknown][] {
+function labelByFileName(content: unknown, queries: readonly Query[], fileName: string): [string, unknown][] {
   const name = fileName.replace(/^.*[/\\]|\.json$/g, "");
   if (queries.some(({id}) => id === name)) return [[name, content]];
   throw new Error(
@@ -101,7 +115,7 @@ function single(content: unknown, queries: readonly Query[], fileName: string): 
   );
 }
 
-function entriesOf(content: JsonDocument): [string, unknown][] {
+function listEntries(content: JsonDocument): [string, unknown][] {
   if (isObject(content)) return Object.entries(content);
   return content.map((entry, index) => {
     if (!isObject(entry) || !("answer" in entry))
@@ -116,48 +130,48 @@ function readAnswer(answer: unknown): Answer {
   if (status === "error" || (!isObject(data) && status !== "success"))
     return {error: `Prometheus error: ${String(error ?? status ?? "no details").slice(0, 200)}`};
   if (!isObject(data) || !Array.isArray(data.result)) return {error: "the response has no result"};
-  if (data.resultType === "scalar") return samplesOf([{value: data.result}]);
-  if (data.resultType === "vector" || data.resultType === "matrix") return samplesOf(data.result);
+  if (data.resultType === "scalar") return parseSamples([{value: data.result}]);
+  if (data.resultType === "vector" || data.resultType === "matrix") return parseSamples(data.result);
   return {error: `expected a scalar, vector or matrix, got ${String(data.resultType).slice(0, 20)}`};
 }
 
-function samplesOf(result: readonly unknown[]): Answer {
-  const samples = result.map(sampleOf);
+function parseSamples(result: readonly unknown[]): Answer {
+  const samples = result.map(parseSample);
   const read = samples.filter((sample) => sample !== undefined);
   return read.length === samples.length ? {samples: read} : {error: 'a sample does not have the form [time, "number"]'};
 }
 
-function sampleOf(sample: unknown): Sample | undefined {
+function parseSample(sample: unknown): Sample | undefined {
   if (!isObject(sample)) return undefined;
   const newest = Array.isArray(sample.values) ? sample.values.at(-1) : sample.value;
   if (!Array.isArray(newest)) return undefined;
-  const [, written] = newest;
-  const value = typeof written === "string" ? numberFrom(written) : undefined;
+  const [, raw] = newest;
+  const value = typeof raw === "string" ? parseSampleValue(raw) : undefined;
   const labels = Object.entries(isObject(sample.metric) ? sample.metric : {});
   if (value === undefined) return undefined;
   return {labels: new Map(labels.map(([name, label]) => [name, String(label)])), value};
 }
 
-/** Prometheus writes numbers as strings, and NaN, +Inf and -Inf as such. */
-function numberFrom(written: string): number | undefined {
-  if (/^[-+]?Inf$/.test(written)) return written.startsWith("-") ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
-  if (written === "NaN") return Number.NaN;
-  const value = Number(written);
-  return written.trim() === "" || Number.isNaN(value) ? undefined : value;
+/** Parses a Prometheus sample value, which is a string that can also be NaN, +Inf or -Inf. */
+function parseSampleValue(raw: string): number | undefined {
+  if (/^[-+]?Inf$/.test(raw)) return raw.startsWith("-") ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
+  if (raw === "NaN") return Number.NaN;
+  const value = Number(raw);
+  return raw.trim() === "" || Number.isNaN(value) ? undefined : value;
 }
 
 const VALUE = /^(\S{1,40}) @\[([\d.]{1,20})\]$/;
 const LABEL = /([a-zA-Z_]\w*)="((?:[^"\\]|\\.)*)"/g;
 
-/** The answer of `promtool query instant` in the form of the API; undefined for any other text. */
-function answerOfPromtool(text: string): Readonly<Record<string, unknown>> | undefined {
+/** Converts the output of `promtool query instant` to an API response. Returns `undefined` for any other text. */
+function parsePromtoolOutput(text: string): Readonly<Record<string, unknown>> | undefined {
   const lines = text.trim().split(/\r?\n/);
-  const result = lines.map(sampleOfPromtool);
+  const result = lines.map(parsePromtoolLine);
   return result.includes(undefined) ? undefined : {status: "success", data: {resultType: "vector", result}};
 }
 
-/** A series, its value and the time: `{job="etcd"} => 12 @[1700000000.5]`. */
-function sampleOfPromtool(line: string): object | undefined {
+/** Parses one line of promtool output, such as `{job="etcd"} => 12 @[1700000000.5]`. */
+function parsePromtoolLine(line: string): object | undefined {
   const arrow = line.lastIndexOf("=> ");
   const [, value, time] = (arrow >= 0 && VALUE.exec(line.slice(arrow + 3))) || [];
   if (value === undefined) return undefined;

@@ -1,11 +1,11 @@
-/** Generates sample snapshots for the health check. They are synthetic: no real cluster was recorded. */
+// Generates sample snapshots for the health check. They are synthetic: no real cluster was recorded.
 
 import type {TextFile} from "./looks.js";
 
 const SECONDS_PER_DAY = 86_400;
 const MACHINES_PER_CLUSTER = 22;
 
-/** A fleet that adds 10 clusters a month, on an etcd with the default 2 GiB quota. */
+/** The sample fleet adds 10 clusters a month, and its etcd has the default 2 GiB quota. */
 const history = [
   {daysAgo: 61, clusters: 120, databaseMB: 960, apiServerGB: 4.1},
   {daysAgo: 30, clusters: 130, databaseMB: 1_040, apiServerGB: 4.4},

@@ -1,14 +1,39 @@
+// Loads and validates the queries, rules, messages and scripts in data/verify that the health check uses.
+
+import type {z} from "zod";
 import {alertBoundOf} from "../../catalog/flags.js";
 import {readTables} from "../../catalog/load.js";
-import {type AlertRow, fioOptionRow, prometheusQueryRow, type Query} from "../../catalog/operations-schemas.js";
+import {
+  type AlertRow,
+  type FioOption,
+  fioOptionRow,
+  prometheusQueryRow,
+  type Query
+} from "../../catalog/operations-schemas.js";
 import {note, notedRow, quantity, type ReadFile, text, unlisted} from "../../catalog/read-table.js";
 import {sentenceRow} from "../../catalog/schemas.js";
 import {type Catalog, operationsTables} from "../../catalog/tables.js";
 import {providerWords} from "../../catalog/vocabulary.js";
 import {fieldKeys} from "../../scenario/fields.js";
 
-/** What a real cluster is measured with; only the page and the command that verify load it. */
-export type VerifyTables = ReturnType<typeof loadVerify>;
+/** The queries, rules, messages and scripts for the health check. They load only for its page and its command. */
+export interface VerifyTables {
+  queries: readonly Query[];
+  fioOptions: readonly FioOption[];
+  /** The metrics whose growth is tracked across snapshots. */
+  trends: readonly z.infer<typeof verifyTables.trends.row>[];
+  reviewRules: readonly z.infer<typeof verifyTables.rules.row>[];
+  sentences: Catalog["sentences"];
+  /** The script that collects a snapshot of a management cluster. It requires only kubectl. */
+  clusterScript: string;
+  /** The template of the script that runs the health check queries against Prometheus. */
+  promqlScript: string;
+  /**
+   * The script that lists all objects of Cluster API and its providers. It fetches pages of 500 directly from the API
+   * server, because `kubectl get` would hold all objects in memory, which takes several GB for a few hundred clusters.
+   */
+  objectsScript: string;
+}
 
 export type VerifyTexts = Pick<Catalog, "sentences">;
 
@@ -22,12 +47,16 @@ const verifyTables = {
 } as const;
 
 /**
- * Reads the tables of data/verify, and checks that what they name is in the catalogue.
+ * Loads the tables in data/verify, and checks that the ids they refer to exist in the catalog.
  *
- * @throws Error that names file, row and column of what is wrong
+ * @throws Error that names the file, row and column of each problem
  */
-export function loadVerify(read: ReadFile, {sources: source, limits: limit, rolloutChecks: check}: Catalog) {
+export function loadVerify(
+  read: ReadFile,
+  {sources: source, limits: limit, rolloutChecks: check}: Catalog
+): VerifyTables {
   const {queries, fioOptions, trends, rules, sentences, alerts} = readTables(verifyTables, read);
+
   const input = fieldKeys.map((id) => ({id}));
   const problems = [
     ...unlisted(verifyTables.queries.file, queries, {source, limit, check, alert: alerts, input}),
@@ -36,25 +65,23 @@ export function loadVerify(read: ReadFile, {sources: source, limits: limit, roll
     ...unlisted(verifyTables.rules.file, rules, {source})
   ];
   if (problems.length) throw new Error(problems.join("\n"));
+
   return {
     queries: queries.map((query) => withAlertBound(withProviders(query), alerts)) as readonly Query[],
     fioOptions,
     trends,
     reviewRules: rules,
     sentences,
-    /** What reads a running management cluster; its user needs kubectl alone. */
     clusterScript: read("verify/headroom-cluster.sh"),
-    /** What asks a Prometheus the queries, with places for them. */
     promqlScript: read("verify/headroom-promql.sh"),
-    /**
-     * What lists every object of Cluster API and its providers, which are in one category. It asks for pages of 500 as they
-     * come from the API server: kubectl itself keeps all objects in memory, several GB of them for some hundred clusters.
-     */
     objectsScript: read("verify/headroom-objects.sh")
   };
 }
 
-/** Controllers are named after their kinds, which begin with the name of their provider. */
+/**
+ * Fills in a query's `((providers))` placeholder with a pattern for controller names, which start with the provider
+ * name.
+ */
 function withProviders(row: Query): Query {
   return {
     ...row,
@@ -65,10 +92,11 @@ function withProviders(row: Query): Query {
 function withAlertBound(query: Query, alerts: readonly AlertRow[]): Query {
   const {alert, expr} = alerts.find(({id}) => id === query.alert) ?? {};
   if (!alert || !expr) return query;
-  const [asked = "", most] = [expr.split(" > ")[0], alertBoundOf(expr)];
-  if (most === undefined || expr !== `${asked} > ${most}` || !query.query.includes(asked))
+  const alertQuery = expr.split(" > ")[0] ?? "";
+  const threshold = alertBoundOf(expr);
+  if (threshold === undefined || expr !== `${alertQuery} > ${threshold}` || !query.query.includes(alertQuery))
     throw new Error(
       `${verifyTables.queries.file} row ${query.id}, column alert: ${alert} must compare this query with a threshold, got ${expr}`
     );
-  return {...query, alertBound: {alert, most}};
+  return {...query, alertBound: {alert, most: threshold}};
 }

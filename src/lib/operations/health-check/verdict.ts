@@ -1,3 +1,5 @@
+// Summarizes the results of a health check, and converts measured values to scenario inputs.
+
 import {providerWords, unknownProvider} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
@@ -12,68 +14,84 @@ import type {CheckedFio} from "./fio.js";
 import {type CheckedValue, failedChecks, type MeasuredValue, measured} from "./limits.js";
 import type {VerifyTexts} from "./tables.js";
 
+/** The results of a health check. A field is `undefined` if no file of that kind was supplied. */
 export interface Results {
   readonly fio?: CheckedFio | undefined;
   readonly measured?: MeasuredAgainst | undefined;
-  readonly read?: Readings | undefined;
+  readonly read?: InputCounts | undefined;
 }
 
-interface Readings {
-  /** Whether there is a file of headroom-cluster.sh. */
+/** The number of inputs of each kind that a health check read. */
+interface InputCounts {
+  /** Whether a snapshot from headroom-cluster.sh was read. */
   readonly cluster: boolean;
   readonly fio: number;
   readonly prometheus: number;
   readonly objects: number;
-  /** Objects that were listed more than once, and count once. */
+  /** The number of duplicate objects, which were counted only once. */
   readonly repeatedObjects: number;
 }
 
-export function readSentence(read: Readings, texts: VerifyTexts): string {
+export function readSentence(read: InputCounts, texts: VerifyTexts): string {
   const {cluster, fio, prometheus, objects} = read;
   if (!cluster && !fio && !prometheus && !objects) return "";
   return formatMessage(texts, "read", {...read, isSeveral: fio > 1 || prometheus > 1});
 }
 
-/** What the results miss: targets, and hard limits that are over; in words, none where all is kept. */
+/** Returns a description of each missed target and each exceeded hard limit. The list is empty if the check passes. */
 export function failures({fio, measured}: Results, texts: VerifyTexts): string[] {
-  const targets = failedChecks([...(fio?.rows ?? []), ...besideLimits(measured?.targets, measured)]);
+  const targets = failedChecks([...(fio?.rows ?? []), ...omitDuplicateEtcdChecks(measured?.targets, measured)]);
   const over = hardLimits({measured}).filter(({status}) => status === "over");
-  return [...targets.map((target) => missWords(target, texts)), ...over.map(limitUsed)];
+  return [...targets.map((target) => describeMiss(target, texts)), ...over.map(limitUsed)];
 }
 
-/** The size of etcd is a limit, a target and a place to stop: where it is over, the limit alone says so. */
-function besideLimits(rows: readonly CheckedValue[] = [], measured: Results["measured"]) {
+/**
+ * Removes the etcd size target and rollout check if the etcd size limit is exceeded, so that it is reported only once.
+ */
+function omitDuplicateEtcdChecks(rows: readonly CheckedValue[] = [], measured: Results["measured"]) {
   const isOver = measured?.limits.some(({id, status}) => id === "etcd-db" && status === "over");
   return rows.filter(({id}) => !isOver || (id !== "quota-alarm" && id !== "etcd-database"));
 }
 
+/**
+ * Formats the overall result of a health check. If nothing was measured, it states the plan's etcd disk targets
+ * instead.
+ */
 export function verdict(plan: Plan, results: Results, texts: VerifyTexts): string {
-  if (!results.fio && !results.measured) return goals(plan, texts);
+  if (!results.fio && !results.measured) return describeTargets(plan, texts);
   const missed = failures(results, texts).join("; ");
-  const beyond = beyondAdvice(results, texts);
-  const [targets, open] = decided(results);
+  const beyond = describeWarnings(results, texts);
+  const [targets, unmeasured] = countDecidingTargets(results);
   const hard = hardLimits(results).length;
-  const isHeld = missed || targets || hard;
-  if (!isHeld) return beyond || compared(results, texts);
-  const held = missed ? formatMessage(texts, "missed", {missed}) : formatMessage(texts, "met", {targets, hard, open});
-  return [held, beyond].filter(Boolean).join(" ");
+
+  const hasVerdict = missed || targets || hard;
+  if (!hasVerdict) return beyond || describeComparison(results, texts);
+  const summary = missed
+    ? formatMessage(texts, "missed", {missed})
+    : formatMessage(texts, "met", {targets, hard, open: unmeasured});
+  return [summary, beyond].filter(Boolean).join(" ");
 }
 
-/** Whether nothing was held against the plan, as when every answer is an error or empty. */
+/**
+ * Returns whether nothing could be compared with the plan, for example because every query failed or returned no data.
+ */
 export function isUnchecked(results: Results): boolean {
   const {limits = [], kinds = [], checks = []} = results.measured ?? {};
-  return !decided(results)[0] && !limits.length && !kinds.length && !checks.some(isMeasured);
+  return !countDecidingTargets(results)[0] && !limits.length && !kinds.length && !checks.some(isMeasured);
 }
 
-/** What is over and does not fail the plan: what somebody advises, one's own cap, or where to stop while a fleet grows. */
-function beyondAdvice({measured}: Results, texts: VerifyTexts): string {
+/** Describes the exceeded soft limits, user-defined caps and rollout thresholds, which do not fail the health check. */
+function describeWarnings({measured}: Results, texts: VerifyTexts): string {
   const over = (measured?.limits ?? []).filter((limit) => limit.class !== "hard" && limit.status === "over");
   const missed = new Set(failedChecks(measured?.targets ?? []).map(({id}) => id));
-  const told = (measured?.values ?? []).filter(({query}) => missed.has(query.target) || missed.has(query.id));
-  const stops = besideLimits(measured?.checks, measured).filter(
-    ({id, status, isTolerated}) => status === "fail" && !isTolerated && !told.some(({query}) => query.check === id)
+  const alreadyReported = (measured?.values ?? []).filter(
+    ({query}) => missed.has(query.target) || missed.has(query.id)
   );
-  const beyond = [...over.map(limitUsed), ...stops.map((stop) => missWords(stop, texts))].join("; ");
+  const stops = omitDuplicateEtcdChecks(measured?.checks, measured).filter(
+    ({id, status, isTolerated}) =>
+      status === "fail" && !isTolerated && !alreadyReported.some(({query}) => query.check === id)
+  );
+  const beyond = [...over.map(limitUsed), ...stops.map((stop) => describeMiss(stop, texts))].join("; ");
   return beyond && formatMessage(texts, "beyond", {beyond});
 }
 
@@ -81,16 +99,17 @@ function hardLimits({measured}: Results): readonly Limit[] {
   return (measured?.limits ?? []).filter((limit) => limit.class === "hard");
 }
 
-function decided({fio, measured}: Results): readonly [number, number] {
+/** Counts the pass-or-fail targets that were measured, and those that were not. */
+function countDecidingTargets({fio, measured}: Results): readonly [number, number] {
   const rows = [...(fio?.rows ?? []), ...(measured?.targets ?? [])].filter(({decides}) => decides);
-  const open = rows.filter(({status}) => status === "not measured").length;
-  return [rows.length - open, open];
+  const unmeasured = rows.filter(({status}) => status === "not measured").length;
+  return [rows.length - unmeasured, unmeasured];
 }
 
 const isMeasured = ({status}: CheckedValue) => status !== "not measured";
 
-/** What is left to say of results without a target: whether they are what the model expects, or within their bounds. */
-function compared({measured}: Results, texts: VerifyTexts): string {
+/** Summarizes results that have no target by how many match the model's estimates or stay within rollout thresholds. */
+function describeComparison({measured}: Results, texts: VerifyTexts): string {
   const figures = (measured?.demand ?? []).filter(({place}) => place !== null);
   const bounds = (measured?.checks ?? []).filter(isMeasured).length;
   const inside = figures.filter(({place}) => place === "inside").length;
@@ -98,14 +117,14 @@ function compared({measured}: Results, texts: VerifyTexts): string {
   return formatMessage(texts, id, {bounds, inside, figures: figures.length});
 }
 
-function goals({targets}: Plan, texts: VerifyTexts): string {
+function describeTargets({targets}: Plan, texts: VerifyTexts): string {
   const [fsync, sequential, iops] = (["fsync-p99", "sequential-iops", "iops"] as const).map((metric) =>
     targetValue(targets, metric)
   );
   return formatMessage(texts, "goals", {fsync, sequential, iops});
 }
 
-function missWords({label, measured, target, unit, atLeast}: CheckedValue, texts: VerifyTexts): string {
+function describeMiss({label, measured, target, unit, atLeast}: CheckedValue, texts: VerifyTexts): string {
   const withUnit = (value: number): string => formatQuantity(value, unit, formatShort);
   return formatMessage(texts, "miss", {
     label,
@@ -115,44 +134,55 @@ function missWords({label, measured, target, unit, atLeast}: CheckedValue, texts
   });
 }
 
-/** The inputs of a scenario as they were measured: the fleet is then the one management cluster that was. */
+/**
+ * Returns the scenario input updated with measured values, as a fleet with the one management cluster that was
+ * measured. Returns the input unchanged if the result would be invalid.
+ */
 export function asInputs(
   values: readonly MeasuredValue[],
   {scenario, management}: Plan,
   input: ScenarioInput
 ): ScenarioInput {
-  const [clusters, machines] = [measured(values, "clusters"), measured(values, "machines")];
-  const found = foundFields(values);
+  const clusters = measured(values, "clusters");
+  const machines = measured(values, "machines");
+  const found = collectMeasuredFields(values);
   if (clusters === null || (machines !== null && machines < clusters)) found.delete("machines");
   const single = found.has("clusters") && (management.clusters > 1 || scenario.classes.length > 0);
+
   const read = [...found].flatMap(([key, value]) => {
     const checked = checkField(fields[key], value);
     return "value" in checked ? [[key, checked.value]] : [];
   });
-  const alone: ScenarioInput = single ? {managementClusters: 1, layout: "single", classes: []} : {};
-  const {providerVersion, ...kept} = input;
-  const same = !found.has("provider") || found.get("provider") === scenario.provider;
-  const own = same && providerVersion !== undefined ? {providerVersion} : {}; // a version is one of its provider
-  const next: ScenarioInput = {...kept, ...own, ...alone, ...Object.fromEntries(read)};
+  const singleClusterInputs: ScenarioInput = single ? {managementClusters: 1, layout: "single", classes: []} : {};
+  const {providerVersion, ...otherInputs} = input;
+  const isSameProvider = !found.has("provider") || found.get("provider") === scenario.provider;
+  // A provider version is valid only for its own provider.
+  const versionInput = isSameProvider && providerVersion !== undefined ? {providerVersion} : {};
+  const next: ScenarioInput = {...otherInputs, ...versionInput, ...singleClusterInputs, ...Object.fromEntries(read)};
   return scenarioProblem(next) ? input : next;
 }
 
-/** Fields with what was measured for them, each in the steps that the field takes; some are for each cluster. */
-function foundFields(values: readonly MeasuredValue[]): Map<FieldKey, unknown> {
+/**
+ * Returns the measured value of each scenario field, rounded to its precision. Some totals are divided by the cluster
+ * count.
+ */
+function collectMeasuredFields(values: readonly MeasuredValue[]): Map<FieldKey, unknown> {
   const clusters = measured(values, "clusters") || Number.NaN;
   const found = new Map<FieldKey, unknown>();
-  for (const {query, value, of} of values) {
+  for (const {query, value, of: seriesName} of values) {
     const key = query.input as FieldKey;
     if (!query.input || value === null) continue;
-    const each = key === "machineDeployments" || key === "controlPlaneMachines" ? value / clusters : value;
-    found.set(key, key === "provider" ? providerOf(of) : rounded(key, each));
+    const fieldValue = key === "machineDeployments" || key === "controlPlaneMachines" ? value / clusters : value;
+    found.set(key, key === "provider" ? detectProvider(seriesName) : roundForField(key, fieldValue));
     if (key === "seriesPerCluster") found.set("centraliseMetrics", true);
   }
   return found;
 }
 
-/** Whole where the field is, the nearest of its values where it has few, and of two digits behind the point elsewhere. */
-function rounded(key: FieldKey, value: number): unknown {
+/**
+ * Rounds a value to a field's nearest allowed choice, to an integer if the field requires one, or else to two decimals.
+ */
+function roundForField(key: FieldKey, value: number): unknown {
   const field = fields[key];
   if (field.type !== "number" || !Number.isFinite(value)) return undefined;
   const among = "among" in field ? field.among : undefined;
@@ -160,8 +190,11 @@ function rounded(key: FieldKey, value: number): unknown {
   return field.whole ? Math.round(value) : Number(value.toFixed(2));
 }
 
-/** nutanixmachines is of the provider nutanix; machines that no provider here has are those of another. */
-function providerOf(type: string): unknown {
+/**
+ * Returns the provider of a resource type, such as nutanix for nutanixmachines, or the generic provider if it is
+ * unknown.
+ */
+function detectProvider(type: string): unknown {
   const [, word] = /^(\w+?)(?:aso|virtual)?(?:managed)?(?:machinepool|baremetal)?machine(?:pool)?s\b/.exec(type) ?? [];
   return word && (providerWords.get(word) ?? unknownProvider);
 }

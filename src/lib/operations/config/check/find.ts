@@ -1,3 +1,6 @@
+// Finds command-line flags and service accounts in YAML, JSON, systemd units and scripts, and determines which
+// component each flag belongs to.
+
 import type {ConfigComponent} from "../../../catalog/flags.js";
 import type {ConfigTables} from "../../../catalog/tables.js";
 import {factsOf, managerOf, ownProviders} from "../../../catalog/vocabulary.js";
@@ -5,47 +8,51 @@ import {rowsOf} from "../flags.js";
 import {type Line, plain, scanDocuments} from "./lines.js";
 import {managerFlag, providerName} from "./operator.js";
 
+/** One occurrence of a command-line flag in a configuration text. */
 export interface FlagUse {
   readonly component: ConfigComponent;
-  /** With its dashes, two of them. */
+  /** The name of the flag, with two leading dashes. */
   readonly name: string;
   readonly value: string;
-  /** The line of the text, from 1 on; 0 for flags that come from a list. */
+  /** The 1-based line number, or 0 if the flag did not come from a text. */
   readonly line: number;
-  /** Whether it may be an option of another program on its line. */
+  /** Whether the flag might belong to another program on the same line. */
   readonly isGuess: boolean;
-  /** Whether a value stands beside it; without one it is a switch, or its value stands on another line. */
+  /** Whether a value follows the flag. If not, the flag is a Boolean switch or its value is on another line. */
   readonly hasValue?: boolean;
-  /** The version that its image names; undefined where nobody knows one. */
+  /** The component version in the container's image tag, or `undefined` if there is none. */
   readonly version?: string | undefined;
-  /** The Kubernetes version of the cluster that is configured around it; "" where a condition leaves it open. */
+  /** The Kubernetes version of the enclosing cluster configuration, or "" if a condition makes it ambiguous. */
   readonly kubernetes?: string | undefined;
 }
 
 type LooseFlag = Omit<FlagUse, "component">;
 
-/** What has flags and is no program of the catalogue, such as a sidecar. */
+/** A container or program that has flags but is not in the flag catalog, such as a sidecar. */
 export interface UnknownContainer {
   readonly name: string;
   readonly flags: number;
   readonly line: number;
 }
 
+/** The program, container or workload that a flag is passed to. */
 interface Owner {
   readonly name: string;
   readonly component?: ConfigComponent | undefined;
-  /** Another program before it on its line, which may have the flag as well: kubectl patch deployment NAME. */
+  /**
+   * An earlier program on the same line that might own the flag, such as kubectl in `kubectl patch deployment NAME`.
+   */
   readonly program?: string | undefined;
 }
 
-/** Components by the names of their programs, images, Deployments and providers; other programs have none. */
-type Names = ReadonlyMap<string, ConfigComponent | undefined>;
+/** Maps program, image, Deployment and provider names to components. Other known programs map to `undefined`. */
+type ComponentsByName = ReadonlyMap<string, ConfigComponent | undefined>;
 
-/** A command of etcd with flags of its own. */
+/** This etcd subcommand has different flags than the etcd server. */
 const PROXY = "grpc-proxy";
 
-/** What the text defines as functions is no program. */
-function namesOf(text: string, {componentNames, managers}: ConfigTables): Names {
+/** Builds the map from names to components. A shell function that the text defines hides a program of the same name. */
+function indexComponentNames(text: string, {componentNames, managers}: ConfigTables): ComponentsByName {
   const functions = [...text.matchAll(/^[ \t]*([\w-]+)[ \t]*\(\)/gm)].map(([, name = ""]) => name);
   const providers = ownProviders.flatMap((id) =>
     [managerOf(id), factsOf(id).image, `infrastructure-${id}`].flatMap((name) =>
@@ -60,48 +67,73 @@ function namesOf(text: string, {componentNames, managers}: ConfigTables): Names 
   ]);
 }
 
-export const isListed = ({component, name}: Pick<FlagUse, "component" | "name">, tables: ConfigTables) =>
+type ComponentFlag = Pick<FlagUse, "component" | "name">;
+
+/** Returns whether the catalog lists a flag for its component, either in some version or as a known mistake. */
+export const isListed = ({component, name}: ComponentFlag, tables: ConfigTables): boolean =>
   rowsOf(tables, component, name).length > 0 || wrongFlagOf({component, name}, tables) !== undefined;
 
-export const wrongFlagOf = ({component, name}: Pick<FlagUse, "component" | "name">, {wrongFlags}: ConfigTables) =>
+/** Returns the catalog entry that marks a flag as a known mistake, or `undefined` if there is none. */
+export const wrongFlagOf = (
+  {component, name}: ComponentFlag,
+  {wrongFlags}: ConfigTables
+): ConfigTables["wrongFlags"][number] | undefined =>
   wrongFlags.find((row) => row.component === component && row.name === name);
 
-/** The flags of a text, each by the program before it on its line, or by the container, workload or key above it. */
-export function findFlags(text: string, tables: ConfigTables) {
-  const names = namesOf(text, tables);
+interface FoundFlags {
+  flags: FlagUse[];
+  /** The flags that have no identifiable component, grouped by the list that they appear in. */
+  loose: LooseFlag[][];
+  unknown: UnknownContainer[];
+  /** The service accounts that the text refers to but does not define. */
+  accounts: AccountUse[];
+}
+
+/**
+ * Finds the flags in a text. Each flag is attributed to the program that precedes it on its line, or else to the
+ * enclosing container, workload or key.
+ */
+export function findFlags(text: string, tables: ConfigTables): FoundFlags {
+  const names = indexComponentNames(text, tables);
   const flags: FlagUse[] = [];
   const unknown = new Map<string, UnknownContainer>();
   const loose = new Map<string, LooseFlag[]>();
-  const [accounts, made]: [AccountUse[], Set<string>] = [[], new Set()];
+  const accounts: AccountUse[] = [];
+  const defined = new Set<string>();
+
   const addUnknown = (name: string, {number}: Line) => {
     const {line, flags} = unknown.get(name) ?? {line: number, flags: 0};
     unknown.set(name, {name, flags: flags + 1, line});
   };
-  const read = (line: Line, ofDocument?: string) => {
+
+  const scanLine = (line: Line, documentVersion?: string) => {
     const {value, above} = line;
     if (/xtraArgs\b/.test(value)) addUnknown("inline extraArgs", line);
-    for (const {before, isWeak, name, value, hasValue} of flagsOn(line)) {
-      const owner = ownerOf(line, before, names);
+    for (const {before, isWeak, name, value, hasValue} of parseFlags(line)) {
+      const owner = findOwner(line, before, names);
       const {component, program} = owner ?? {};
       const use = {name, value, hasValue, line: line.number, isGuess: program !== undefined};
-      const isOwn = component && ((!isWeak && !program) || isListed({component, name}, tables));
-      if (isOwn) flags.push({component, ...use, ...versionsOf(line, component, names, ofDocument)});
+      const belongsToComponent = component && ((!isWeak && !program) || isListed({component, name}, tables));
+      if (belongsToComponent) flags.push({component, ...use, ...findVersions(line, component, names, documentVersion)});
       else if (isWeak) continue;
       else if (owner) addUnknown(program ?? owner.name, line);
       else {
-        const list = above?.key || above?.value ? above : above?.above; // that of its item
-        const place = `${list?.number} ${list?.depth}`;
-        if (loose.get(place)?.push(use) === undefined) loose.set(place, [use]);
+        // A list item has no key or value, so the list is one level further up.
+        const list = above?.key || above?.value ? above : above?.above;
+        const listId = `${list?.number} ${list?.depth}`;
+        if (loose.get(listId)?.push(use) === undefined) loose.set(listId, [use]);
       }
     }
-    accounts.push(...accountsOn(line, made));
+    accounts.push(...findAccounts(line, defined));
   };
+
   for (const lines of scanDocuments(text, (word) => names.has(word))) {
-    const ofDocument = kubernetesOn(lines.find(kubernetesOn));
-    for (const line of lines) read(line, ofDocument);
+    const documentVersion = findKubernetesVersion(lines.find(findKubernetesVersion));
+    for (const line of lines) scanLine(line, documentVersion);
   }
-  const others = accounts.filter(({namespace, name}) => !made.has(`${namespace}/${name}`));
-  return {flags, loose: [...loose.values()], unknown: [...unknown.values()], accounts: others};
+
+  const referenced = accounts.filter(({namespace, name}) => !defined.has(`${namespace}/${name}`));
+  return {flags, loose: [...loose.values()], unknown: [...unknown.values()], accounts: referenced};
 }
 
 const VALUE = String.raw`"(?:(?!--)[^"'])*"|'(?:(?!--)[^"'])*'|(?:\$\{[^{}]*\}|\{\{[^{}]*\}\}|\$\([^()]*\)|[^\s"'\x60])+`;
@@ -110,27 +142,33 @@ const FLAG = new RegExp(
   "g"
 );
 
-/** Words with two dashes, and those with one, as etcd takes them: they are flags only where the catalogue lists them. */
-function flagsOn(line: Line) {
-  const text = managerFlag(line) ?? withDashes(line);
+/**
+ * Returns the flags on a line. etcd also accepts a single dash, so such words are marked `isWeak`, and count as flags
+ * only if the catalog lists them.
+ */
+function parseFlags(line: Line) {
+  const text = managerFlag(line) ?? normalizeFlags(line);
   if (!text.includes("-")) return [];
   const first = text.search(/(?<![\w./$-])--[A-Za-z]/);
   const before = first < 0 ? text : text.slice(0, first);
-  return [...text.matchAll(FLAG)].map(([, dashes, name, equals, given, next]) => {
-    const written = (given ?? next ?? "").replace(/[,;\]]+[}\],]*$/, "");
-    const value = written.replace(/^(["'])(.*)\1$/, "$2");
+  return [...text.matchAll(FLAG)].map(([, dashes, name, equals, inlineValue, next]) => {
+    const raw = (inlineValue ?? next ?? "").replace(/[,;\]]+[}\],]*$/, "");
+    const value = raw.replace(/^(["'])(.*)\1$/, "$2");
     const hasValue = equals !== undefined || next !== undefined;
     return {name: `--${name}`, value, hasValue, before, isWeak: dashes === "-"};
   });
 }
 
-/** Keys below which every key is a flag without its dashes: kubeadm's extraArgs, kubelet-arg of RKE2; but for kubespray's fields of a kubelet's file. */
+/**
+ * Matches keys whose children are flags without dashes, such as kubeadm's extraArgs and RKE2's kubelet-arg. It excludes
+ * Kubespray's keys for kubelet configuration file fields.
+ */
 const FLAG_MAP = /extraArgs$|(?<!_config_extra)[-_]args?\+?$/i;
 const PAIR = /^["']?(\w[\w.-]*)["']?(?:=|:\s*)/;
 const PAIRS = /(?:^[{[]|,\s)\s*["']?(\w[\w.-]*)["']?(?:=|:\s*)/g;
 
-/** What stands on a line, with the flags of a map written as --name=value, and variables of etcd as its flags. */
-function withDashes({key, value, above, siblings}: Line): string {
+/** Returns a line's text, with flag map entries and ETCD_* variables rewritten as command-line flags. */
+function normalizeFlags({key, value, above, siblings}: Line): string {
   const variable = (_: string, name: string) => ` etcd -${name.toLowerCase().replaceAll("_", "-")}=`;
   if (/\bETCD_/.test(key + value)) return `${key}=${value}`.replace(/\bETCD_([A-Z][A-Z_]*)=/g, variable);
   if (key.startsWith("--")) return `${key}=${value}`;
@@ -143,36 +181,45 @@ function withDashes({key, value, above, siblings}: Line): string {
   return key === "value" && siblings.has("name") ? "" : `--${key}=${value}`;
 }
 
-/** Keys that say nothing of whose the flags below them are. */
-const SILENT = /^(?:|args|command|containers|spec|template|patch|op|value|extraArgs)$/;
+/** Matches generic keys that do not identify the component that the nested flags belong to. */
+const GENERIC_KEY = /^(?:|args|command|containers|spec|template|patch|op|value|extraArgs)$/;
 
-function ownerOf(line: Line, before: string, names: Names): Owner | undefined {
+function findOwner(line: Line, before: string, names: ComponentsByName): Owner | undefined {
   const {heading} = line;
-  const own = programIn(before, names) ?? (heading ? {name: heading, component: names.get(heading)} : undefined);
-  if (own?.component || (own && !line.key)) return own;
+  const directOwner =
+    findProgram(before, names) ?? (heading ? {name: heading, component: names.get(heading)} : undefined);
+  if (directOwner?.component || (directOwner && !line.key)) return directOwner;
   let outermost = "";
+
   let isInMap = false;
-  for (let at: Line | undefined = line; at; at = at.above) {
-    isInMap ||= FLAG_MAP.test(at.key);
-    const command = at === line || at.key ? undefined : programIn(at.value, names);
-    if (at.above?.key === "additionalDeployments") return {name: `Deployment ${at.key}`};
-    const owner = command ?? keyOwner(at.key, isInMap, names) ?? containerOwner(at, names) ?? workloadOwner(at, names);
+  for (let ancestor: Line | undefined = line; ancestor; ancestor = ancestor.above) {
+    isInMap ||= FLAG_MAP.test(ancestor.key);
+    const command = ancestor === line || ancestor.key ? undefined : findProgram(ancestor.value, names);
+    if (ancestor.above?.key === "additionalDeployments") return {name: `Deployment ${ancestor.key}`};
+    const owner =
+      command ??
+      keyOwner(ancestor.key, isInMap, names) ??
+      containerOwner(ancestor, names) ??
+      workloadOwner(ancestor, names);
     if (owner) return owner;
-    if (at !== line && !SILENT.test(at.key)) outermost = at.key;
+    if (ancestor !== line && !GENERIC_KEY.test(ancestor.key)) outermost = ancestor.key;
   }
   return outermost ? {name: outermost} : undefined;
 }
 
-/** What may stand before a program on its line; behind another word it may be an argument of that. */
+/**
+ * Matches wrappers and assignments that can precede a program. After any other word, a name may be just an argument.
+ */
 const PREFIX =
   /^(?:Exec\w*|Environment|exec|sudo|env|nohup|nice|time|hyperkube|(?:\S*\/)?(?:ba|da|a)?sh|[A-Z_]+|[-@].*)$/;
 
-function programIn(text: string, names: Names): Owner | undefined {
+function findProgram(text: string, names: ComponentsByName): Owner | undefined {
   const words = text
     .replace(/\{\{[^{}]*\}\}|[{%]%[^%]*%?\}/g, "")
     .split(/(?:[\s"'`=;,|&()[\]{}\\$]|:-)+/)
     .filter((word) => word && !word.includes("://"));
   if (words.includes(PROXY)) return {name: PROXY};
+
   const first = words.findIndex((word) => !PREFIX.test(word));
   for (const [index, word] of words.entries()) {
     const name = word.slice(word.lastIndexOf("/") + 1).replace(/:.*$/, "");
@@ -180,118 +227,131 @@ function programIn(text: string, names: Names): Owner | undefined {
     const byVariable = /_(?:ARGS|OPTS)$/.test(name) ? keyOwner(name, true, names) : undefined;
     if (byVariable) return byVariable;
   }
+
   const name = words[first];
-  // every provider's program is /manager: its container or Deployment says whose it is
+  // Every provider's binary is /manager, so only its container or Deployment identifies it.
   return name === undefined || name === "manager" || words.some((word) => /^\.?\/manager$/.test(word))
     ? undefined
     : {name};
 }
 
 const programs = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "etcd"] as const;
-/** apiServer, kubeAPIServer, kube-apiserver-arg and KUBE_APISERVER_OPTS all become apiserver. */
-const spelled = (key: string) =>
+/** Normalizes a key, so that apiServer, kubeAPIServer, kube-apiserver-arg and KUBE_APISERVER_OPTS become apiserver. */
+const normalizeKey = (key: string) =>
   key
     .toLowerCase()
     .replace(/[^a-z]/g, "")
     .replace(/^kube(?!let)|(?:extra|config|kubeadm|kubeconfig)*(?:args?|opts)$/g, "");
 
-/** Words such as scheduler are of other programs, too, but where flags lie below them. */
-function keyOwner(key: string, isInMap: boolean, names: Names): Owner | undefined {
+/** Returns the component that a key names. Ambiguous keys such as `scheduler` count only if they contain a flag map. */
+function keyOwner(key: string, isInMap: boolean, names: ComponentsByName): Owner | undefined {
   if (names.has(key)) return {name: key, component: names.get(key)};
-  const component = isInMap ? programs.find((program) => spelled(program) === spelled(key)) : undefined;
+  const component = isInMap ? programs.find((program) => normalizeKey(program) === normalizeKey(key)) : undefined;
   return component && {name: key, component};
 }
 
-function containerOwner({key, siblings}: Line, names: Names): Owner | undefined {
+function containerOwner({key, siblings}: Line, names: ComponentsByName): Owner | undefined {
   if (!/^(?:args|command)$/.test(key)) return undefined;
-  const image = imageOf(siblings).name;
+  const image = parseImage(siblings).name;
   const name = plain(siblings.get("name")?.value) || image;
   const component = names.get(image) ?? names.get(name);
-  if (component) return toolOf(component, siblings.get("command"), names) ?? {name, component};
+  if (component) return findTool(component, siblings.get("command"), names) ?? {name, component};
   return name && name !== "manager" ? {name: `container ${name}`} : undefined;
 }
 
-/** What starts the program of an image, and hands it the flags. */
+/** Matches launchers that start an image's main program and pass the flags on to it. */
 const LAUNCHER = /(?:^|\/)(?:go-runner|tini|dumb-init|[\w.-]*entrypoint|[\w.-]+\.sh)$/;
 
-/** Another program of a component's image that the container runs in its place, such as etcdctl. */
-function toolOf(component: ConfigComponent, command: Line | undefined, names: Names): Owner | undefined {
-  if (!command || !programs.some((program) => program === component)) return undefined; // managers have programs of any name
+/** Returns the tool, such as etcdctl, that a container runs instead of its image's main program, or `undefined`. */
+function findTool(component: ConfigComponent, command: Line | undefined, names: ComponentsByName): Owner | undefined {
+  // Cluster API controllers are skipped, because their binaries can have any name.
+  if (!command || !programs.some((program) => program === component)) return undefined;
   const [start = ""] = (command.value || (command.first ?? "")).split(/(?<![\w./-])--\w/);
-  const owner = programIn(start, names);
+  const owner = findProgram(start, names);
   const tool = owner?.program ?? (owner?.component ? undefined : owner?.name);
   return tool && /\w$/.test(tool) && !LAUNCHER.test(tool) ? {name: tool} : undefined;
 }
 
-/** By the name of a Deployment or of a patch's target; sources and charts name the provider in a label alone. */
-function workloadOwner({siblings}: Line, names: Names): Owner | undefined {
+/**
+ * Identifies a component by the name of a Deployment or patch target. Source manifests and charts use a generic name,
+ * so their labels are checked too.
+ */
+function workloadOwner({siblings}: Line, names: ComponentsByName): Owner | undefined {
   const metadata = (siblings.get("metadata") ?? siblings.get("target"))?.below;
-  const written = plain(metadata?.get("name")?.value);
-  if (!metadata || !written) return undefined;
-  const name = written.replace(/^\{\{.*\}\}-/, "").replace(/(-controller-manager)-.*$/, "$1");
+  const raw = plain(metadata?.get("name")?.value);
+  if (!metadata || !raw) return undefined;
+  const name = raw.replace(/^\{\{.*\}\}-/, "").replace(/(-controller-manager)-.*$/, "$1");
   const labels = [...(metadata.get("labels")?.below.values() ?? [])].map(({value}) => plain(value));
   const kind = plain((siblings.get("kind") ?? metadata.get("kind"))?.value);
   const provider = providerName(kind, name);
   const known = [provider ?? name, ...(name === "controller-manager" ? labels : [])].find((word) => names.has(word));
-  return {name: `${kind} ${written}`, component: names.get(known ?? "")};
+  return {name: `${kind} ${raw}`, component: names.get(known ?? "")};
 }
 
-/** The image beside a line by its last name, without `controller` as CAPX has it and without who hardened it, and its version. */
-function imageOf(siblings: Line["siblings"]) {
+/**
+ * Returns the name and version in a line's sibling `image` field. The name is the last path segment other than CAPX's
+ * `controller`, without a repackager's prefix or an architecture suffix.
+ */
+function parseImage(siblings: Line["siblings"]) {
   const [, path = "", tag = ""] = /^([^@]*?)(?::([^:/@]*))?(?:@.*)?$/.exec(plain(siblings.get("image")?.value)) ?? [];
-  const name = path.split("/").findLast((part) => part !== "controller") ?? "";
-  return {name: name.replace(/^(?:hardened|mirrored-coreos)-|-(?:amd64|arm64)$/g, ""), version: versionIn(tag)};
+  const name = path.split("/").findLast((segment) => segment !== "controller") ?? "";
+  return {name: name.replace(/^(?:hardened|mirrored-coreos)-|-(?:amd64|arm64)$/g, ""), version: parseVersion(tag)};
 }
 
-/** The version that a tag or field begins with, a minor or a patch: v1.30.2+rke2r1 is v1.30.2. */
-function versionIn(text = ""): string | undefined {
+/** Returns the minor or patch version at the start of a tag or field, such as v1.30.2 for v1.30.2+rke2r1. */
+function parseVersion(text = ""): string | undefined {
   const version = /^["']?v?(\d+\.\d+(?:\.\d+)?)(?![\d.])/.exec(text)?.[1];
   return version && `v${version}`;
 }
 
-/** Images that have the version of their cluster, and the variables of kubespray and of other installers for it. */
+/** These patterns match the images and installer variables (such as Kubespray's) that give the Kubernetes version. */
 const CLUSTER_IMAGE = /(?:kindest\/node|\/kube-apiserver|\/kubelet|rancher\/k3s):([^@]*)/;
 const CLUSTER_VERSION = /^(?:kube|kubernetes|k3s|rke2)_version$/;
 
-function kubernetesOn({key, value}: Pick<Line, "key" | "value"> = {key: "", value: ""}): string | undefined {
-  if (key === "image") return versionIn(CLUSTER_IMAGE.exec(value)?.[1]);
-  return CLUSTER_VERSION.test(key) ? versionIn(value) : undefined;
+function findKubernetesVersion({key, value}: Pick<Line, "key" | "value"> = {key: "", value: ""}): string | undefined {
+  if (key === "image") return parseVersion(CLUSTER_IMAGE.exec(value)?.[1]);
+  return CLUSTER_VERSION.test(key) ? parseVersion(value) : undefined;
 }
 
-/** The version of its image, or of the provider that an operator installs, and that of the cluster configured around it. */
-function versionsOf(line: Line, component: ConfigComponent, names: Names, ofDocument?: string) {
+/**
+ * Returns the component version from the enclosing image or operator provider, and the cluster's Kubernetes version.
+ */
+function findVersions(line: Line, component: ConfigComponent, names: ComponentsByName, documentVersion?: string) {
   let version: string | undefined;
   let kubernetes: string | undefined;
-  for (let at: Line | undefined = line; at; at = at.above) {
-    const {key, siblings} = at;
-    const image = imageOf(siblings);
-    const isOfAll = component.startsWith("kube") && /^(?:hyperkube|kubernetes)$/.test(image.name);
-    if (isOfAll || names.get(image.name) === component) version ??= image.version;
-    if (key === "deployment" || key === "manager") version ??= versionIn(siblings.get("version")?.value);
+  for (let ancestor: Line | undefined = line; ancestor; ancestor = ancestor.above) {
+    const {key, siblings} = ancestor;
+    const image = parseImage(siblings);
+    const isCombinedImage = component.startsWith("kube") && /^(?:hyperkube|kubernetes)$/.test(image.name);
+    if (isCombinedImage || names.get(image.name) === component) version ??= image.version;
+    if (key === "deployment" || key === "manager") version ??= parseVersion(siblings.get("version")?.value);
     const isCluster = /^(?:kubeadmConfigSpec|serverConfig|agentConfig)$/.test(key);
     kubernetes ??= siblings.has("enabledIf")
       ? ""
-      : (versionIn(siblings.get(isCluster ? "version" : "kubernetesVersion")?.value) ??
-        kubernetesOn(siblings.get("image")));
+      : (parseVersion(siblings.get(isCluster ? "version" : "kubernetesVersion")?.value) ??
+        findKubernetesVersion(siblings.get("image")));
   }
-  return {version, kubernetes: kubernetes ?? ofDocument};
+  return {version, kubernetes: kubernetes ?? documentVersion};
 }
 
+/** A reference to a service account in a configuration text, with its line number. */
 export interface AccountUse {
   readonly namespace: string;
   readonly name: string;
   readonly line: number;
 }
 
-/** Service accounts that a user or a subject names. Those that the text makes itself are added to `made`. */
-function accountsOn({key, value, number: line, above, siblings}: Line, made: Set<string>): AccountUse[] {
+/** Returns the service accounts that a line names as a user or subject, and adds those that it defines to `defined`. */
+function findAccounts({key, value, number: line, above, siblings}: Line, defined: Set<string>): AccountUse[] {
   const users = value.includes("system:")
     ? [...value.matchAll(/system:serviceaccount:([a-z0-9-]+):([a-z0-9.-]+)/g)]
     : [];
   if (users.length) return users.map(([, namespace = "", name = ""]) => ({namespace, name, line}));
   if (key !== "name" || !(above?.key ? above.siblings : siblings).get("kind")?.value.includes("ServiceAccount"))
     return [];
-  const [namespace, name] = [plain(siblings.get("namespace")?.value), plain(value)];
-  if (above?.key === "metadata") made.add(`${namespace}/${name}`);
+  
+  const namespace = plain(siblings.get("namespace")?.value);
+  const name = plain(value);
+  if (above?.key === "metadata") defined.add(`${namespace}/${name}`);
   return namespace ? [{namespace, name, line}] : [];
 }

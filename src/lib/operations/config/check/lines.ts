@@ -1,142 +1,157 @@
+// Splits a configuration text into a tree of lines by indentation, so that YAML, JSON, systemd units and scripts can be
+// searched in the same way.
+
 import {tryParseJson} from "../../../text/parse.js";
 
-/** A line of a text with those above and beside it by its depth, so that YAML, JSON, units and scripts are read alike. */
+/** A line of a configuration text, linked to its parent, siblings and children by indentation. */
 export interface Line {
   readonly number: number;
-  /** What stands before its colon, or "". */
+  /** The text before the line's colon, or "" if the line has no key. */
   readonly key: string;
-  /** What stands behind the key, or the whole line; "" for an item of a list that has lines of its own. */
+  /** The text after the key, or the whole line if it has no key. It is "" for a list item that contains a map. */
   readonly value: string;
   readonly depth: number;
-  /** The line that it lies below; undefined for the text as a whole. */
+  /** The enclosing line, or `undefined` for the root. */
   readonly above?: Line | undefined;
-  /** The lines of its block by their keys. */
+  /** The lines that have the same parent, by key. */
   readonly siblings: ReadonlyMap<string, Line>;
-  /** The last word above it that stood alone in its block and says whose the flags after it are. */
+  /** The most recent component name that appeared alone on a line in the same block, or "". */
   readonly heading: string;
   below: Map<string, Line>;
   headingBelow: string;
-  /** The value of the first line below it. */
+  /** The value of this line's first child. */
   first?: string;
 }
 
-/** Definitions, second copies of an object and prose, which tell of flags and set none. */
+/** Matches schemas, embedded copies of an object and descriptions, which can mention flags but do not set them. */
 const PROSE =
   /^["']?(?:openAPIV3Schema|description|annotations|managedFields|status)["']?:|^(?:Description|Documentation)=/;
 const KEY = /^["']?([^\s"':{}[\]]+)["']?:(?:\s+(.*))?$/;
 
-/** What lies below a line until something does: most lines have nothing, and a map each would be most of the memory. */
-const NOTHING = new Map<string, Line>();
+/** Lines without children share this empty map, because a map for each line would dominate memory use. */
+const NO_CHILDREN = new Map<string, Line>();
 
-/** A list of more lines than these has whole objects, and no arguments whose container is named behind them. */
-const LONG_LIST = 2_000;
+/** A list with more lines than this is assumed to hold whole objects, so its items can be processed separately. */
+const LONG_LIST_LINES = 2_000;
 
 /**
- * The lines of a text, a document or an item of a long list at a time, so that a large text is never there as a whole.
+ * Yields the lines of a text in batches of one document or one item of a long list, to limit memory use.
  *
- * @param isHeading whether a word that stands alone says whose the flags after it are
+ * @param isHeading returns whether a word on a line by itself names the component of the flags that follow
  */
 export function* scanDocuments(text: string, isHeading: (word: string) => boolean): Generator<readonly Line[]> {
   let lines: Line[] = [];
-  const root = {number: 0, key: "", value: "", depth: -1, siblings: NOTHING, heading: ""};
-  let last: Line = {...root, below: NOTHING, headingBelow: ""};
+  const root = {number: 0, key: "", value: "", depth: -1, siblings: NO_CHILDREN, heading: ""};
+  let last: Line = {...root, below: NO_CHILDREN, headingBelow: ""};
   let proseDepth = Number.POSITIVE_INFINITY;
-  for (const {number, content, depth} of unquoted(piecesOf(text))) {
+
+  for (const {number, content, depth} of expandQuotedFiles(splitFragments(text))) {
     if (depth > proseDepth) continue;
     proseDepth = PROSE.test(content) ? depth : Number.POSITIVE_INFINITY;
     if (depth === proseDepth) continue;
-    let above = last;
-    while (above.above && above.depth >= depth) above = above.above;
-    const [, key = "", written = ""] = KEY.exec(content) ?? ["", "", content];
-    const value = written.replace(/^[[\]{},]+$/, ""); // brackets alone open or close a block
-    const isNew = above.below === NOTHING || above.below.has(key); // with a key that it has had, another document begins
-    if (isNew) [above.below, above.headingBelow] = [new Map(), ""];
-    if ((!key && number - above.number > LONG_LIST) || (!above.above && !above.below.size)) {
+
+    let parent = last;
+    while (parent.above && parent.depth >= depth) parent = parent.above;
+    const [, key = "", raw = ""] = KEY.exec(content) ?? ["", "", content];
+    const value = raw.replace(/^[[\]{},]+$/, ""); // brackets alone open or close a block
+
+    // A repeated key starts a new document.
+    const isNew = parent.below === NO_CHILDREN || parent.below.has(key);
+    if (isNew) {
+      parent.below = new Map();
+      parent.headingBelow = "";
+    }
+    if ((!key && number - parent.number > LONG_LIST_LINES) || (!parent.above && !parent.below.size)) {
       yield lines;
       lines = [];
     }
-    const {below: siblings, headingBelow: heading} = above;
-    last = {number, key, value, depth, above, siblings, heading, below: NOTHING, headingBelow: ""};
+
+    const {below: siblings, headingBelow: heading} = parent;
+    last = {number, key, value, depth, above: parent, siblings, heading, below: NO_CHILDREN, headingBelow: ""};
     if (key) siblings.set(key, last);
-    above.first ??= value;
-    if (isHeading(plain(content))) above.headingBelow = plain(content);
+    parent.first ??= value;
+    if (isHeading(plain(content))) parent.headingBelow = plain(content);
     lines.push(last);
   }
   yield lines;
 }
 
-type Piece = Pick<Line, "number" | "depth"> & {readonly content: string};
+type Fragment = Pick<Line, "number" | "depth"> & {readonly content: string};
 
-/** A file that stands in quotes with \n between its lines, as JSON has it, is read like one that stands in a block. */
-function* unquoted(pieces: Iterable<Piece>): Generator<Piece> {
-  for (const piece of pieces) {
-    const {number, content, depth} = piece;
+/** Expands a file that is embedded in a JSON string into separate lines, as if it were a YAML block scalar. */
+function* expandQuotedFiles(fragments: Iterable<Fragment>): Generator<Fragment> {
+  for (const fragment of fragments) {
+    const {number, content, depth} = fragment;
     const [, key = "", quoted] = (content.includes("\\n") && /^(\S+:\s+)?(".*"),?$/.exec(content)) || [];
     const text = quoted && tryParseJson(quoted);
-    yield typeof text === "string" ? {number, content: key.trim(), depth} : piece;
+    yield typeof text === "string" ? {number, content: key.trim(), depth} : fragment;
     if (typeof text === "string")
-      for (const inner of piecesOf(text)) yield {number, content: inner.content, depth: depth + 1 + inner.depth};
+      for (const inner of splitFragments(text)) yield {number, content: inner.content, depth: depth + 1 + inner.depth};
   }
 }
 
-/** A map in braces, or a list of such, that begins a line or the value of its key. */
+/** Matches a flow-style map, or a list of them, at the start of a line or of a key's value. */
 const BRACES = /^(?:["']?[^\s"':{}[\]]+["']?:\s*)?(?:\[\s*)*\{\s*(?:"[^"]*":|'?[\w./-]+'?:\s)/;
 
-function* piecesOf(text: string): Generator<Piece> {
+function* splitFragments(text: string): Generator<Fragment> {
   let number = 0;
   let commandDepth: number | undefined;
   let braces: Braces = {depth: 0, open: 0};
-  for (const written of codeOf(text)) {
+  for (const raw of readCodeLines(text)) {
     number++;
-    const content = written.replace(/(?:^|\s)#.*$/, "").trim();
+    const content = raw.replace(/(?:^|\s)#.*$/, "").trim();
     if (!content) continue;
-    const depth = Math.max(written.search(/\S/), commandDepth === undefined ? 0 : commandDepth + 0.1);
+    const depth = Math.max(raw.search(/\S/), commandDepth === undefined ? 0 : commandDepth + 0.1);
     commandDepth = content.endsWith("\\") ? (commandDepth ?? depth) : undefined;
     if (braces.open > 0 && depth > braces.depth) {
-      yield* inBraces(content, number, braces);
+      yield* splitFlowMap(content, number, braces);
       continue;
     }
+
     const [dash = ""] = /^-\s+/.exec(content) ?? [];
-    const own = content.slice(dash.length);
-    const [isMap, hasBraces] = [KEY.test(own), BRACES.test(own)];
-    if (dash && (isMap || !hasBraces)) yield {number, content: isMap ? "" : own, depth: depth + 0.5}; // below its key, also where it is no deeper
+    const body = content.slice(dash.length);
+    const isMap = KEY.test(body);
+    const hasBraces = BRACES.test(body);
+    // The extra half level nests a list item under its key even if both have the same indentation.
+    if (dash && (isMap || !hasBraces)) yield {number, content: isMap ? "" : body, depth: depth + 0.5};
     braces = {depth: depth + (dash && !isMap ? 0.5 : dash.length), open: 0};
-    if (hasBraces) yield* inBraces(own, number, braces);
-    else if (!dash || isMap) yield {number, content: own, depth: braces.depth};
+    if (hasBraces) yield* splitFlowMap(body, number, braces);
+    else if (!dash || isMap) yield {number, content: body, depth: braces.depth};
   }
 }
 
-/** Where a map in braces began, and how many brackets of it are open: it may go on in the next lines. */
+/** The state of a flow-style map that may span lines: its starting depth and the number of open brackets. */
 interface Braces {
   readonly depth: number;
   open: number;
 }
 
 const QUOTED = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"|'[^']*'`;
-/** A text in quotes, a place of a template or a shell, a list without maps, or else one sign. */
+/** Matches a quoted string, a template or shell placeholder, a list without maps, or any single character. */
 const TOKEN = new RegExp(String.raw`${QUOTED}|\{\{[^{}]*\}\}|\$\{[^{}]*\}|\[(?:[^[\]{}]|\$\{[^{}]*\})*\]|.`, "g");
 
-/** What stands in braces as if it stood on lines of its own, a little deeper for each bracket. */
-function* inBraces(text: string, number: number, braces: Braces): Generator<Piece> {
-  let written = "";
+/** Splits flow-style text into one fragment per entry, with slightly more depth for each open bracket. */
+function* splitFlowMap(text: string, number: number, braces: Braces): Generator<Fragment> {
+  let raw = "";
   for (const [token] of `${text},`.matchAll(TOKEN)) {
     if (!/^[[\]{},]$/.test(token)) {
-      written += token;
+      raw += token;
       continue;
     }
     const opens = token === "{" || token === "[";
-    const content = written.trim().replace(/^("[^"]*":)(?=\S)/, "$1 ");
-    if (content || opens) yield {number, content, depth: braces.depth + Math.min(braces.open, DEEPEST) / (2 * DEEPEST)};
+    const content = raw.trim().replace(/^("[^"]*":)(?=\S)/, "$1 ");
+    if (content || opens)
+      yield {number, content, depth: braces.depth + Math.min(braces.open, MAX_DEPTH) / (2 * MAX_DEPTH)};
     if (token !== ",") braces.open = Math.max(0, braces.open + (opens ? 1 : -1));
-    written = "";
+    raw = "";
   }
 }
 
-const DEEPEST = 64;
+const MAX_DEPTH = 64;
 
-/** The lines of a text. Of Markdown only those of its blocks of code, as its prose tells of flags and sets none. */
-function* codeOf(text: string): Generator<string> {
-  if (/^\s*(?:\[\s*)*[[{]\s*"/.test(text) && !/[\r\n]/.test(text.trim())) return yield* jsonLines(text);
+/** Yields the lines of a text. In Markdown, lines outside code blocks are emptied, because prose sets no flags. */
+function* readCodeLines(text: string): Generator<string> {
+  if (/^\s*(?:\[\s*)*[[{]\s*"/.test(text) && !/[\r\n]/.test(text.trim())) return yield* splitJsonLines(text);
   const fence = /^(?:```|~~~)/m;
   let isCode = !fence.test(text);
   for (const [, line = ""] of text.matchAll(/([^\r\n]*)(?:\r\n?|\n|$)/g)) {
@@ -148,24 +163,30 @@ function* codeOf(text: string): Generator<string> {
 
 const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[^\s"[\]{},:]+|\S/g;
 
-/** JSON that stands on one line, as it stands on many; it is never parsed as a whole, which takes twenty times its size. */
-function* jsonLines(text: string): Generator<string> {
-  let [line, depth] = ["", 0];
-  const indented = () => "  ".repeat(Math.min(DEEPEST, Math.max(0, depth))) + line;
+/**
+ * Yields single-line JSON as indented lines. It avoids `JSON.parse`, which needs about 20× the text's size in memory.
+ */
+function* splitJsonLines(text: string): Generator<string> {
+  let line = "";
+  let depth = 0;
+  const indented = () => "  ".repeat(Math.min(MAX_DEPTH, Math.max(0, depth))) + line;
   for (const [token] of text.matchAll(JSON_TOKEN)) {
     if (token === "}" || token === "]") {
       if (line) yield indented();
-      [line, depth] = ["", depth - 1];
+      line = "";
+      depth--;
     }
     line += token === ":" ? ": " : token.includes("\\u") ? JSON.stringify(tryParseJson(token) ?? "") : token;
     if (token !== "{" && token !== "[" && token !== ",") continue;
     yield indented();
-    [line, depth] = ["", depth + Number(token !== ",")];
+    line = "";
+    if (token !== ",") depth++;
   }
   yield indented();
 }
 
-const LONGEST_NAME = 253;
+const MAX_NAME_LENGTH = 253;
 
-/** A name without quotes and what else stands around it; a longer text is none. */
-export const plain = (text = "") => (text.length > 2 * LONGEST_NAME ? "" : text.replace(/^["'\s]+|["',:\s]+$/g, ""));
+/** Strips quotes, whitespace and trailing punctuation from a name. Returns "" if the text is too long to be a name. */
+export const plain = (text = ""): string =>
+  text.length > 2 * MAX_NAME_LENGTH ? "" : text.replace(/^["'\s]+|["',:\s]+$/g, "");

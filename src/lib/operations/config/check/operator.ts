@@ -1,14 +1,22 @@
+// Translates Cluster API Operator resources into the provider names and flags that the operator derives from them.
+
 import {type Line, plain} from "./lines.js";
 
-/** A provider of cluster-api-operator as its label names it, "infrastructure-azure"; undefined for any other kind. */
+/**
+ * Returns the provider label of a Cluster API Operator resource, such as "infrastructure-azure", or `undefined` for any
+ * other kind.
+ */
 export function providerName(kind: string, name: string): string | undefined {
   if (kind === "CoreProvider") return "cluster-api";
   const [, type] = /^(Infrastructure|ControlPlane|Bootstrap)Provider$/.exec(kind) ?? [];
   return type && `${type.replace(/\B[A-Z]/, "-$&").toLowerCase()}-${name}`;
 }
 
-/** Fields below `manager` that the operator turns into flags. Source: cluster-api-operator, component_customizer.go. */
-const flags = new Map([
+/**
+ * Maps fields under `manager` to the flags that the operator sets. Source: cluster-api-operator,
+ * component_customizer.go.
+ */
+const FLAGS_BY_FIELD = new Map([
   ["cacheNamespace", "namespace"],
   ["health.healthProbeBindAddress", "health-addr"],
   ["leaderElection.leaderElect", "leader-elect"],
@@ -26,15 +34,20 @@ const flags = new Map([
   ["webhook.port", "webhook-port"]
 ]);
 
-/** The flag that the operator makes of a line below `spec.manager`, "--sync-period=10m"; undefined for any other line. */
+/** Converts a field under `spec.manager` to a flag such as "--sync-period=10m". Returns `undefined` for other lines. */
 export function managerFlag({key, value, above, below}: Line): string | undefined {
-  let [path, at] = [key, above];
-  for (let steps = 0; steps < 2 && at && at.key !== "manager"; steps++) [path, at] = [`${at.key}.${path}`, at.above];
-  if (at?.key !== "manager" || at.above?.key !== "spec") return undefined;
+  let path = key;
+  let ancestor = above;
+  for (let steps = 0; steps < 2 && ancestor && ancestor.key !== "manager"; steps++) {
+    path = `${ancestor.key}.${path}`;
+    ancestor = ancestor.above;
+  }
+  if (ancestor?.key !== "manager" || ancestor.above?.key !== "spec") return undefined;
+
   if (path === "featureGates" && below.size)
     return `--feature-gates=${[...below.values()].map((gate) => `${gate.key}=${plain(gate.value)}`).join()}`;
   const name = path.startsWith("controller.groupKindConcurrency.")
     ? `${key.replace(/\..*/, "").toLowerCase()}-concurrency`
-    : flags.get(path);
+    : FLAGS_BY_FIELD.get(path);
   return name && `--${name}=${plain(value)}`;
 }

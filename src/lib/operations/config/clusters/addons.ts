@@ -1,3 +1,5 @@
+// Generates the HelmChartProxy objects and notes for the add-ons that workload clusters require.
+
 import type {Addon} from "../../../catalog/flag-schemas.js";
 import {type ConfigFile, configFile} from "../config-file.js";
 import type {ConfigContext} from "../context.js";
@@ -7,24 +9,28 @@ import {objectsOf, settingsOf, type TemplateParams, templateYaml} from "../yaml.
 
 const PATH = "clusters/addons.yaml";
 
-/** What clusters of the plan's provider need beside their machines: network plugin, cloud controller manager, CSI driver. */
+/**
+ * Returns the add-ons that the provider's clusters require, such as the CNI, cloud controller manager and CSI driver.
+ */
 export function addonsOf({plan, tables}: Pick<ConfigContext, "plan" | "tables">): Addon[] {
   return tables.addons.filter(({provider}) => provider === plan.scenario.provider);
 }
 
+/** Returns the cluster labels that select these add-ons for installation. */
 export function addonLabels(addons: readonly Addon[]): Readonly<Record<string, string>> {
   return Object.fromEntries(addons.flatMap(({addon, label}) => (label ? [[addon, label]] : [])));
 }
 
+/** Returns the comment lines for a cluster template that list each add-on and how it is installed. */
 export function addonLines(addons: readonly Addon[]): string[] {
   const lines = addons.map(({addon, name, by, note}) => {
-    const how = {
+    const installation = {
       HelmChartProxy: `, installed by the HelmChartProxy in ${PATH}`,
       ClusterResourceSet: ", installed by the ClusterResourceSet in clusters/shared.yaml",
       yourself: ", which you must install yourself",
       nothing: ""
     }[by];
-    return `${addon}: ${name}${how}. ${note}.`;
+    return `${addon}: ${name}${installation}. ${note}.`;
   });
   return ["Required add-ons:", ...lines];
 }
@@ -32,7 +38,8 @@ export function addonLines(addons: readonly Addon[]): string[] {
 export function addonFiles(context: ConfigContext): ConfigFile[] {
   const charts = addonsOf(context).filter(({by}) => by === "HelmChartProxy");
   if (!charts.length || !hasTemplates(context)) return [];
-  const files = charts.map((row) => chartProxies(row, context));
+
+  const files = charts.map((row) => buildChartProxies(row, context));
   const where = context.plan.management.shards > 1 ? "each shard's namespace" : "the clusters' namespace";
   return [
     configFile({
@@ -44,15 +51,17 @@ export function addonFiles(context: ConfigContext): ConfigFile[] {
   ];
 }
 
-/** A chart without its definitions fails until they are there, and is tried again. */
-function chartProxies(row: Addon, context: ConfigContext) {
+/** Builds the HelmChartProxy objects for an add-on. Order does not matter: a chart is retried until its CRDs exist. */
+function buildChartProxies(row: Addon, context: ConfigContext) {
   const {id, addon, provider, crdChart, release} = row;
   const {tables} = context;
   const values = id === "aws/ccm" ? settingsOf("aws-ccm", context) : [];
-  const {mtu, isRouted} = tables.providerTemplates.find((one) => one.provider === provider) ?? {};
-  const places = {isRouted, mtu, arguments: values.map(argumentOf)};
-  const text = templateYaml(objectsOf(tables, `values/${addon === "cni" ? addon : id}`, places), {once: true});
-  const proxy = (own: TemplateParams) => objectsOf(tables, "chart-proxy", {...row, labels: addonLabels([row]), ...own});
+  const {mtu, isRouted} = tables.providerTemplates.find((template) => template.provider === provider) ?? {};
+  const params = {isRouted, mtu, arguments: values.map(argumentOf)};
+  const text = templateYaml(objectsOf(tables, `values/${addon === "cni" ? addon : id}`, params), {once: true});
+
+  const proxy = (overrides: TemplateParams) =>
+    objectsOf(tables, "chart-proxy", {...row, labels: addonLabels([row]), ...overrides});
   const definitions = crdChart ? proxy({chart: crdChart, release: `${release}-definitions`, values: undefined}) : [];
   return {objects: [...definitions, ...proxy({values: text})], values};
 }

@@ -1,3 +1,5 @@
+// Generates a ClusterClass for the plan's provider, and a Cluster that uses it for each cluster size.
+
 import {hasReached} from "../../../catalog/versions.js";
 import {type ConfigFile, configFile} from "../config-file.js";
 import {type FleetContext, variable} from "../context.js";
@@ -15,32 +17,35 @@ import {
 
 const DEFAULT_WORKER = "default-worker";
 
-/** Its control planes are machines: where no cluster has any, there is none. */
+/** Generates the ClusterClass and a Cluster for each size. Sizes without control plane machines are skipped. */
 export function clusterClassFiles(context: FleetContext): ConfigFile[] {
-  const makers = clusterContextOf(context);
+  const builder = clusterContextOf(context);
   const sizes = clusterSizes(context.plan).filter(({controlPlaneMachines}) => controlPlaneMachines > 0);
-  if (!makers || !sizes.length || !hasClasses(makers.infrastructure, context)) return [];
-  const {api, infrastructure, make} = makers;
+  if (!builder || !sizes.length || !supportsClusterClass(builder.infrastructure, context)) return [];
+
+  const {api, infrastructure, make: render} = builder;
   const name = `${infrastructure.provider}-standard`;
   const comments = addonLines(addonsOf(context));
   return [
     configFile({
       path: `clusterclass/${CLASS_FILE}.yaml`,
-      text: templateYaml(classObjects(name, makers), placeholders(infrastructure)),
+      text: templateYaml(buildClassObjects(name, builder), buildPlaceholders(infrastructure)),
       about: `A ClusterClass for Cluster API ${context.versions.capi} (${api}). ClusterClass is an alpha feature in every version, so install the controllers with CLUSTER_TOPOLOGY=true. Render this file once with clusterctl generate yaml --from FILE. The ClusterClass patches set the per-cluster values. ${infrastructure.note}`,
-      values: makers.values
+      values: builder.values
     }),
     ...sizes.map(({id, title, controlPlaneMachines, workers, values}) => {
       const machineDeployments = workers.map((replicas, index) => ({
         class: DEFAULT_WORKER,
         name: `md-${index}`,
-        ...machinesOf(replicas, makers)
+        ...buildMachineGroup(replicas, builder)
       }));
-      const topology = make("topology", {
+      const topology = render("topology", {
         class: name,
-        controlPlane: machinesOf(controlPlaneMachines, makers),
+        controlPlane: buildMachineGroup(controlPlaneMachines, builder),
         workers: machineDeployments.length ? {machineDeployments} : undefined,
-        variables: listOf(variablesOf(infrastructure).map((one) => ({name: one.name, value: one.value})))
+        variables: omitIfEmpty(
+          listClassVariables(infrastructure).map((definition) => ({name: definition.name, value: definition.value}))
+        )
       });
       return configFile({
         path: `clusterclass/${id}.yaml`,
@@ -52,52 +57,58 @@ export function clusterClassFiles(context: FleetContext): ConfigFile[] {
   ];
 }
 
-/** Some providers had no template for their clusters at first. */
-function hasClasses({row}: Infrastructure, {versions}: FleetContext): boolean {
+/** Returns whether the provider version supports ClusterClass. Some early versions have no cluster template kind. */
+function supportsClusterClass({row}: Infrastructure, {versions}: FleetContext): boolean {
   const version = row.by === "capi" ? versions.capi : versions.provider;
   return row.classSince === null || version === "" || hasReached(version, row.classSince);
 }
 
-const variablesOf = ({patches}: Infrastructure) =>
-  patches.flatMap(({name, variable: one}) => (one ? [{name, ...one}] : []));
+const listClassVariables = ({patches}: Infrastructure) =>
+  patches.flatMap(({name, variable: definition}) => (definition ? [{name, ...definition}] : []));
 
-/** What the patches of the class set for each cluster is no variable of clusterctl: CONTROL_PLANE_HOST stands there. */
-function placeholders(infrastructure: Infrastructure) {
+/**
+ * Replaces the clusterctl variables that ClusterClass patches set per cluster with plain text, such as
+ * CONTROL_PLANE_HOST.
+ */
+function buildPlaceholders(infrastructure: Infrastructure) {
   const upper = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter}`).toUpperCase();
-  const own = variablesOf(infrastructure).map(({name, value}) => [value, upper(name)]);
-  return {placeholders: {...Object.fromEntries(own), [variable("CLUSTER_NAME")]: "CLUSTER_NAME"}};
+  const replacements = listClassVariables(infrastructure).map(({name, value}) => [value, upper(name)]);
+  return {placeholders: {...Object.fromEntries(replacements), [variable("CLUSTER_NAME")]: "CLUSTER_NAME"}};
 }
 
-const listOf = <T>(items: readonly T[]) => (items.length ? items : undefined);
+const omitIfEmpty = <T>(items: readonly T[]) => (items.length ? items : undefined);
 
-function classObjects(name: string, {make, infrastructure}: ClusterContext): object[] {
+function buildClassObjects(name: string, {make: render, infrastructure}: ClusterContext): object[] {
   const {machines, cluster, classCluster = cluster} = infrastructure;
   const classNames = Object.keys(machines).map((role) => (role === "worker" ? DEFAULT_WORKER : role));
   const workerNames = classNames.filter((role) => role !== "control-plane");
-  return make("cluster-class", {
+
+  return render("cluster-class", {
     class: name,
     cluster: classCluster,
     taints: undefined,
-    workerClasses: workerNames.flatMap((worker) => make("worker-class", {class: name, worker})),
+    workerClasses: workerNames.flatMap((worker) => render("worker-class", {class: name, worker})),
     machineTemplates: Object.values(machines).flatMap((machine, index) =>
-      make("class-machine-template", {class: name, role: classNames[index], machine})
+      render("class-machine-template", {class: name, role: classNames[index], machine})
     ),
-    /** Replicas are fields of the topology already. */
-    variables: listOf(
-      variablesOf(infrastructure).map(({name, description}) => ({
+    // Replica counts need no variables, because they are fields of the topology.
+    variables: omitIfEmpty(
+      listClassVariables(infrastructure).map(({name, description}) => ({
         name,
         required: true,
         schema: {openAPIV3Schema: {type: "string", minLength: 1, description}}
       }))
     ),
-    patches: listOf(
-      patchesOf(infrastructure, new Map(make("patched-templates", {workerNames}).flatMap(Object.entries)))
+    patches: omitIfEmpty(
+      buildPatches(infrastructure, new Map(render("patched-templates", {workerNames}).flatMap(Object.entries)))
     )
   });
 }
 
-/** Each with the variable of its name, or with what Cluster API knows of a cluster. */
-const patchesOf = ({patches}: Infrastructure, selectors: ReadonlyMap<string, unknown>) =>
+/**
+ * Builds the ClusterClass patches. Each takes its value from the variable of the same name or from built-in variables.
+ */
+const buildPatches = ({patches}: Infrastructure, selectors: ReadonlyMap<string, unknown>) =>
   patches.map(({name, targets}) => ({
     name,
     definitions: targets.map(({in: patched, path, template}) => ({
@@ -112,8 +123,10 @@ const patchesOf = ({patches}: Infrastructure, selectors: ReadonlyMap<string, unk
     }))
   }));
 
-/** The check of the class is one for groups of any size: a small one has its own. */
-function machinesOf(replicas: number, {make}: ClusterContext): object {
-  const [check] = make("class-health-check", {mostUnhealthy: mostUnhealthy(replicas)});
+/**
+ * Returns the topology fields of a machine group. A small group overrides the class's percentage-based health check.
+ */
+function buildMachineGroup(replicas: number, {make: render}: ClusterContext): object {
+  const [check] = render("class-health-check", {mostUnhealthy: mostUnhealthy(replicas)});
   return {replicas, ...(isBelowShare(replicas) ? check : {})};
 }

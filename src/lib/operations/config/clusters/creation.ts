@@ -1,3 +1,5 @@
+// Derives the timeouts for creating machines and clusters from the rollout plan, and generates the scale test script.
+
 import {configRuleRow} from "../../../catalog/flags.js";
 import {factsOf} from "../../../catalog/vocabulary.js";
 import {rollout} from "../../../rollout/rollout.js";
@@ -12,15 +14,16 @@ import {clusterSizes} from "./sizes.js";
 const STEP_MINUTES = 5;
 
 /**
- * Minutes in which a new machine has to become a node. They count from when it was asked for, or from when its control
- * plane was there: a machine waits until the provider has created the others of its batch, which is no fault of its own.
- * One that is replaced meanwhile begins to wait anew behind all others, so that a shorter time would keep a batch from
- * ever ending; an upgrade, which asks for a machine of each group at once, waits alike. The time stays after the rollout:
- * the alert MachineNotJoining tells of a machine that runs and does not join long before.
- * Source: Cluster API, needsRemediation of its health checks.
+ * Returns the MachineHealthCheck `nodeStartupTimeout`, in minutes.
+ *
+ * The timeout starts when a machine is requested or its control plane is ready, so it must include the wait for the
+ * provider to create the rest of the batch. A replaced machine goes to the back of that queue, so a shorter timeout
+ * could keep a batch from ever finishing. An upgrade queues in the same way, because it requests a machine for every
+ * group at once. The long timeout can stay after the rollout, because the MachineNotJoining alert fires much earlier.
+ * Source: Cluster API, needsRemediation in the health check controller.
  */
 export function startupTime(context: ConfigContext): ConfigValue & {readonly value: number} {
-  const row = startOf(context);
+  const row = findStartupRule(context);
   const wait = batchMinutes(context, "providerMinutes");
   const value = Math.ceil((row.value + wait) / STEP_MINUTES) * STEP_MINUTES;
   return {
@@ -34,55 +37,73 @@ export function startupTime(context: ConfigContext): ConfigValue & {readonly val
   };
 }
 
-export function batchTimes(context: ConfigContext) {
-  const {value, source} = startOf(context);
+interface BatchTimes {
+  /** The time for one machine to start, in minutes. */
+  start: number;
+  /** The time to create the slowest rollout batch, in minutes. */
+  batch: number;
+  source: string;
+}
+
+/** Returns the minutes needed to start one machine and to create the slowest rollout batch. */
+export function batchTimes(context: ConfigContext): BatchTimes {
+  const {value, source} = findStartupRule(context);
   return {start: value, batch: batchMinutes(context, "longer"), source};
 }
 
-/** For one cluster: the machines of its control plane start one by one, and its workers beside the second of them. */
+/**
+ * Returns the timeout for creating one cluster, as a duration such as "60m". Control plane machines start one at a
+ * time, and the workers start in parallel with the second.
+ */
 export function clusterTimeout(context: ConfigContext): string {
   const machines = Math.max(2, ...clusterSizes(context.plan).map((size) => size.controlPlaneMachines));
-  return `${configRuleRow(context, "batch-timeout-times").value * machines * startOf(context).value}m`;
+  return `${configRuleRow(context, "batch-timeout-times").value * machines * findStartupRule(context).value}m`;
 }
 
-function startOf(context: ConfigContext) {
+function findStartupRule(context: ConfigContext) {
   return configRuleRow(
     context,
     factsOf(context.plan.scenario.provider).machinesOn === "bare-metal" ? "host-startup" : "vm-startup"
   );
 }
 
-function batchMinutes({plan, catalog}: ConfigContext, of: "providerMinutes" | "longer"): number {
-  const hasQueue = queues(plan.scenario);
+function batchMinutes({plan, catalog}: ConfigContext, measure: "providerMinutes" | "longer"): number {
+  const hasQueue = providerHasQueue(plan.scenario);
   const times = rollout(plan, catalog)
     .batches.phases.filter(({batches}) => batches > 0)
     .map(({batches, providerMinutes, controllerMinutes}) => {
-      const ofProvider = hasQueue ? providerMinutes : 0;
-      return (of === "longer" ? Math.max(ofProvider, controllerMinutes) : ofProvider) / batches;
+      const queueMinutes = hasQueue ? providerMinutes : 0;
+      return (measure === "longer" ? Math.max(queueMinutes, controllerMinutes) : queueMinutes) / batches;
     });
   return Math.max(...times);
 }
 
-/** Clouds take all orders at once, unless somebody has set how many they create at once, or how long one takes. */
-function queues(scenario: Scenario): boolean {
+/**
+ * Returns whether the provider queues machine creation. A cloud does not, unless the user set its concurrency or its
+ * creation time.
+ */
+function providerHasQueue(scenario: Scenario): boolean {
   const {machinesOn} = factsOf(scenario.provider);
-  const isSet = pace.some((key) => scenario[key] !== fields[key].default);
+  const isSet = PROVISIONING_FIELDS.some((key) => scenario[key] !== fields[key].default);
   return machinesOn !== "nothing" && (isSet || machinesOn !== "cloud");
 }
 
-const pace = ["prismConcurrency", "prismCreateSeconds"] as const;
+const PROVISIONING_FIELDS = ["prismConcurrency", "prismCreateSeconds"] as const;
 
+/** Generates the script that creates the planned workload clusters in the rollout's batches. */
 export function scaleTest(context: FleetContext): ConfigFile {
   const phases = rollout(context.plan, context.catalog).batches.phases.filter(({batches}) => batches > 0);
   const {start, batch} = batchTimes(context);
   const times = configRuleRow(context, "batch-timeout-times");
   const timeout = `${Math.ceil((times.value * (start + batch)) / STEP_MINUTES) * STEP_MINUTES}m`;
-  const told = phases.map((one) => ({
-    ...one,
-    clusters: formatCount(one.clusters, "clusters"),
-    hours: sixDigits(one.hours)
+
+  const phaseParams = phases.map((phase) => ({
+    ...phase,
+    clusters: formatCount(phase.clusters, "clusters"),
+    hours: sixDigits(phase.hours)
   }));
-  const places = {...times, timeout, start, batch: sixDigits(batch), step: STEP_MINUTES};
+  const params = {...times, timeout, start, batch: sixDigits(batch), step: STEP_MINUTES};
+
   return scriptFile("scale-test/create-clusters.sh", context, {
     planned: {
       timeout: `\${TIMEOUT:-${timeout}}`,
@@ -91,8 +112,8 @@ export function scaleTest(context: FleetContext): ConfigFile {
       phases: bashList(phases.map(({clusters, size, pauseSeconds}) => `"${clusters} ${size} ${pauseSeconds}"`))
     },
     values: [
-      ...plannedValues(context, "scale-test", places),
-      ...told.flatMap((one) => plannedValues(context, "phase", one))
+      ...plannedValues(context, "scale-test", params),
+      ...phaseParams.flatMap((phase) => plannedValues(context, "phase", phase))
     ]
   });
 }

@@ -1,3 +1,5 @@
+// Derives the workload cluster sizes that templates are generated for from the scenario's cluster profiles.
+
 import type {Plan} from "../../../plan/plan.js";
 import type {Scenario} from "../../../scenario/fields.js";
 import {formatCount} from "../../../text/format.js";
@@ -5,15 +7,17 @@ import type {ConfigValue} from "../config-file.js";
 import {type ConfigContext, slugs} from "../context.js";
 import {controlPlaneProviderOf} from "../providers.js";
 
+/** The replica counts of one kind of cluster that a template is generated for. */
 export interface ClusterSize {
-  /** A part of file names: cluster, or the name of the class. */
+  /** The identifier used in file names: "cluster", or the slug of the cluster profile's name. */
   readonly id: string;
   /** A noun phrase for use inside a sentence, such as "a workload cluster in the Edge profile". */
   readonly title: string;
   /** The name of the cluster profile, or undefined if the plan has no profiles. */
   readonly profile?: string;
-  /** 0 is a control plane that somebody else runs. */
+  /** The number of control plane machines, which is 0 for a hosted or managed control plane. */
   readonly controlPlaneMachines: number;
+  /** The replica count of each MachineDeployment. */
   readonly workers: readonly number[];
   readonly values: readonly ConfigValue[];
 }
@@ -21,6 +25,7 @@ export interface ClusterSize {
 export const CLASS_FILE = "cluster-class";
 export const MANAGEMENT_SIZE = "management-cluster";
 
+/** Returns one size for each cluster profile, or the average cluster size if the scenario has no profiles. */
 export function clusterSizes({scenario}: Pick<Plan, "scenario">): ClusterSize[] {
   const {classes, clusters, machines, controlPlaneMachines, machineDeployments} = scenario;
   const ids = slugs(
@@ -28,47 +33,53 @@ export function clusterSizes({scenario}: Pick<Plan, "scenario">): ClusterSize[] 
     [CLASS_FILE, MANAGEMENT_SIZE]
   );
   if (classes.length)
-    return classes.map((one, index) => {
-      const title = `a workload cluster in the ${one.name} profile`;
-      const why = `From the cluster profile ${one.name}`;
-      return sizeOf({id: ids[index] ?? "", title, profile: one.name, why}, one);
+    return classes.map((clusterProfile, index) => {
+      const title = `a workload cluster in the ${clusterProfile.name} profile`;
+      const why = `From the cluster profile ${clusterProfile.name}`;
+      return buildSize({id: ids[index] ?? "", title, profile: clusterProfile.name, why}, clusterProfile);
     });
+
   const mean = machines / clusters;
-  const ownMachines = largestOdd(Math.min(controlPlaneMachines, Math.floor(mean)));
-  const workers = Math.max(0, Math.round(mean - ownMachines));
-  const why = `The average workload cluster has ${formatCount(ownMachines, "control plane machines")} and ${formatCount(workers, "workers")}`;
-  const shape = {controlPlaneMachines: ownMachines, workers, machineDeployments};
-  return [sizeOf({id: "cluster", title: "a workload cluster", why}, shape)];
+  const controlPlaneCount = largestOdd(Math.min(controlPlaneMachines, Math.floor(mean)));
+  const workers = Math.max(0, Math.round(mean - controlPlaneCount));
+  const why = `The average workload cluster has ${formatCount(controlPlaneCount, "control plane machines")} and ${formatCount(workers, "workers")}`;
+  const shape = {controlPlaneMachines: controlPlaneCount, workers, machineDeployments};
+  return [buildSize({id: "cluster", title: "a workload cluster", why}, shape)];
 }
 
-export const workersOf = ({workers}: Pick<ClusterSize, "workers">) => workers.reduce((sum, count) => sum + count, 0);
+export const workersOf = ({workers}: Pick<ClusterSize, "workers">): number =>
+  workers.reduce((sum, count) => sum + count, 0);
 
-/** The sizes that templates are made for: all but those whose control planes somebody else makes. */
+/** Returns the cluster sizes that get a template, which excludes those that a control plane provider creates. */
 export function templateSizes(context: ConfigContext): ClusterSize[] {
-  const other = controlPlaneProviderOf(context);
-  return clusterSizes(context.plan).filter(({controlPlaneMachines}) => controlPlaneMachines > 0 || !other);
+  const controlPlaneProvider = controlPlaneProviderOf(context);
+  return clusterSizes(context.plan).filter(
+    ({controlPlaneMachines}) => controlPlaneMachines > 0 || !controlPlaneProvider
+  );
 }
 
-/** etcd beside the API server needs an odd number of members; 0 stays 0. */
+/** Rounds a count down to an odd number, as stacked etcd requires. Zero stays zero. */
 const largestOdd = (count: number) => (count > 0 && count % 2 === 0 ? count - 1 : count);
 
 type Shape = Pick<Scenario["classes"][number], "controlPlaneMachines" | "workers" | "machineDeployments">;
 
-function sizeOf(
-  {why, ...named}: Pick<ClusterSize, "id" | "title" | "profile"> & {why: string},
+function buildSize(
+  {why, ...identity}: Pick<ClusterSize, "id" | "title" | "profile"> & {why: string},
   shape: Shape
 ): ClusterSize {
   const {controlPlaneMachines, workers, machineDeployments} = shape;
-  const parts = workers > 0 ? Math.max(1, Math.min(machineDeployments, workers)) : 0;
-  const each = Array.from({length: parts}, (_, index) => Math.floor((workers + parts - 1 - index) / parts));
+  const groupCount = workers > 0 ? Math.max(1, Math.min(machineDeployments, workers)) : 0;
+  const groupSizes = Array.from({length: groupCount}, (_, index) =>
+    Math.floor((workers + groupCount - 1 - index) / groupCount)
+  );
   const replicas = {component: "cluster", default: 1, isDefault: false, why, source: "headroom"} as const;
   return {
-    ...named,
+    ...identity,
     controlPlaneMachines,
-    workers: each,
+    workers: groupSizes,
     values: [
       ...(controlPlaneMachines ? [{name: "Control plane replicas", value: controlPlaneMachines, ...replicas}] : []),
-      ...each.map((value, index) => ({name: `MachineDeployment md-${index} replicas`, value, ...replicas}))
+      ...groupSizes.map((value, index) => ({name: `MachineDeployment md-${index} replicas`, value, ...replicas}))
     ]
   };
 }

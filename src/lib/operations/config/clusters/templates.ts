@@ -1,7 +1,10 @@
+// Generates workload cluster templates. It patches the provider's upstream template where possible, and otherwise
+// writes a complete template.
+
 import {group} from "d3-array";
 import type {InfrastructureRow} from "../../../catalog/flag-schemas.js";
 import {configRule} from "../../../catalog/flags.js";
-import type {Catalog} from "../../../catalog/tables.js";
+import type {Catalog, ConfigTables} from "../../../catalog/tables.js";
 import {appliesAt, hasReached} from "../../../catalog/versions.js";
 import {managerOf} from "../../../catalog/vocabulary.js";
 import {ruleRow} from "../../../model/catalog-lookup.js";
@@ -23,69 +26,85 @@ import {addonLabels, addonLines, addonsOf} from "./addons.js";
 import {startupTime} from "./creation.js";
 import {type ClusterSize, templateSizes} from "./sizes.js";
 
-export type Infrastructure = NonNullable<ReturnType<typeof infrastructureOf>>;
+/** A provider's entry in template.yaml, rendered for the plan, with the API kinds of the provider's version in `row`. */
+export type Infrastructure = ConfigTables["providerTemplates"][number] & {row: InfrastructureRow};
 
 /**
- * The provider's kinds at the versions, and what it makes of them; undefined where it has none yet, as in-memory before v1.5.
+ * Returns the provider's API kinds and rendered template for the target versions. Returns `undefined` if the provider
+ * does not exist in those versions, such as the in-memory provider before v1.5.
  *
- * @throws Error that names the table which has nothing for the provider
+ * @throws Error if a provider table has no entry for the provider
  */
-export function infrastructureOf(context: ConfigContext) {
+export function infrastructureOf(context: ConfigContext): Infrastructure | undefined {
   const {plan, catalog, tables, versions} = context;
   const {provider} = plan.scenario;
-  const versionOf = ({by}: InfrastructureRow) => (by === "capi" ? versions.capi : versions.provider);
-  const row = tables.infrastructure.find((one) => one.provider === provider && holds(one, versionOf(one)));
+  const providerVersion = ({by}: InfrastructureRow) => (by === "capi" ? versions.capi : versions.provider);
+  const row = tables.infrastructure.find(
+    (candidate) => candidate.provider === provider && appliesToVersion(candidate, providerVersion(candidate))
+  );
   const template = tables.providerTemplates.find(({id}) => id === row?.clusterKind);
-  if (managerOf(provider) && !tables.infrastructure.some((one) => one.provider === provider))
+  if (managerOf(provider) && !tables.infrastructure.some((candidate) => candidate.provider === provider))
     throw new Error(`providers/${provider}/infrastructure.csv: no rows`);
   if (!row) return undefined;
   if (!template) throw new Error(`providers/${provider}/template.yaml: no entry ${row.clusterKind}`);
+
   const api = clusterApi(context);
-  const places = {
-    version: versionOf(row),
+  const params = {
+    version: providerVersion(row),
     api: api.version,
     apiVersion: row.apiVersion,
     machines: formatNumber(plan.scenario.machines),
     diskGB: systemDisk(catalog).value,
     clusterNameArgument: api.isV1beta2 ? "2/value" : "cluster-name"
   };
-  return {row, ...(renderObjectTemplate(template, places) as typeof template)};
+  return {row, ...(renderObjectTemplate(template, params) as typeof template)};
 }
 
-/** A provider whose versions the catalogue does not follow is taken at its newest. */
-const holds = (row: InfrastructureRow, version: string) =>
+/** Returns whether a row applies to a provider version. An empty version selects the newest row. */
+const appliesToVersion = (row: InfrastructureRow, version: string) =>
   version === "" ? row.until === null : appliesAt(row, version);
 
-export const systemDisk = (catalog: Catalog) => ruleRow(catalog, "node-system-storage");
+/** Returns the parameter that sets the size of a node's system disk, in GB. */
+export const systemDisk = (catalog: Catalog): Catalog["rules"][number] => ruleRow(catalog, "node-system-storage");
 
 const UPSTREAM = "clusters/upstream";
 
-/** The provider's own template; undefined for what it cannot be: it has a control plane and one group of workers. */
-export function upstreamOf(size: Pick<ClusterSize, "controlPlaneMachines" | "workers">, context: ConfigContext) {
+/**
+ * Returns the provider's upstream template for a cluster size, or `undefined` if none fits. An upstream template always
+ * has control plane machines and exactly one worker group.
+ */
+export function upstreamOf(
+  size: Pick<ClusterSize, "controlPlaneMachines" | "workers">,
+  context: ConfigContext
+): Infrastructure["upstream"] {
   const {upstream} = infrastructureOf(context) ?? {};
   const {provider} = context.versions;
   const isKnown = provider === "" || !upstream?.since || hasReached(provider, upstream.since);
   return isKnown && size.controlPlaneMachines > 0 && size.workers.length === 1 ? upstream : undefined;
 }
 
-/** A provider tests its own template: ours is for the sizes that it has none for. */
-export const sizesOfOurs = (context: ConfigContext) =>
+/**
+ * Returns the cluster sizes that need a Headroom template. Upstream templates are preferred because providers test
+ * them.
+ */
+export const sizesOfOurs = (context: ConfigContext): ClusterSize[] =>
   templateSizes(context).filter((size) => !upstreamOf(size, context));
 
 export function clusterTemplates(context: FleetContext, sizes = templateSizes(context)): ConfigFile[] {
-  const makers = clusterContextOf(context);
-  if (!makers) return [];
+  const builder = clusterContextOf(context);
+  if (!builder) return [];
   const comments = addonLines(addonsOf(context));
   return sizes.map((size) =>
     configFile({
       path: `clusters/template-${size.id}.yaml`,
-      text: templateYaml(clusterObjects(makers, size), {comments}),
-      about: aboutOf(makers, size, context),
-      values: [...size.values, ...makers.values]
+      text: templateYaml(buildClusterObjects(builder, size), {comments}),
+      about: describeTemplate(builder, size, context),
+      values: [...size.values, ...builder.values]
     })
   );
 }
 
+/** Generates the manifest of the resources that all clusters in a namespace share, if the provider has any. */
 export function sharedFiles(context: FleetContext): ConfigFile[] {
   const {shared = []} = infrastructureOf(context) ?? {};
   if (!shared.length || !makesClusters(context)) return [];
@@ -95,7 +114,10 @@ export function sharedFiles(context: FleetContext): ConfigFile[] {
 
 const CREDENTIALS = "clusters/credentials.yaml";
 
-/** Templates of our own with the Secret that they name. */
+/**
+ * Appends the manifest of the provider's credentials Secret to a non-empty list of templates, if the provider needs
+ * one.
+ */
 export function withCredentials(templates: ConfigFile[], context: FleetContext, path = CREDENTIALS): ConfigFile[] {
   const {credentials} = infrastructureOf(context) ?? {};
   if (!credentials || !templates.length) return templates;
@@ -103,10 +125,10 @@ export function withCredentials(templates: ConfigFile[], context: FleetContext, 
   return [...templates, configFile({path, text: templateYaml([credentials]), about})];
 }
 
-export const credentialsNote = ({credentials}: Pick<Infrastructure, "credentials">) =>
+export const credentialsNote = ({credentials}: Pick<Infrastructure, "credentials">): string =>
   credentials ? ` The credentials are in ${CREDENTIALS}.` : "";
 
-function aboutOf({api, infrastructure}: ClusterContext, size: ClusterSize, context: FleetContext): string {
+function describeTemplate({api, infrastructure}: ClusterContext, size: ClusterSize, context: FleetContext): string {
   const machines = size.workers.reduce((sum, count) => sum + count, size.controlPlaneMachines);
   const hosted = size.controlPlaneMachines
     ? ""
@@ -117,35 +139,52 @@ function aboutOf({api, infrastructure}: ClusterContext, size: ClusterSize, conte
   return `Template for ${size.title} (${formatCount(machines, "machines")}). It targets Cluster API ${context.versions.capi} (${api}).${older} Render this file with clusterctl generate yaml --from FILE. The comments before the first object list the required add-ons.${credentialsNote(infrastructure)} ${infrastructure.note}${hosted}`;
 }
 
-function clusterObjects({make, healthCheck}: ClusterContext, {controlPlaneMachines, workers}: ClusterSize): object[] {
+function buildClusterObjects(
+  {make: render, healthCheck}: ClusterContext,
+  {controlPlaneMachines, workers}: ClusterSize
+): object[] {
   const name = variable("CLUSTER_NAME");
-  const ofControlPlane = {matchLabels: {"cluster.x-k8s.io/control-plane": ""}};
+  const controlPlaneSelector = {matchLabels: {"cluster.x-k8s.io/control-plane": ""}};
   const taints = workers.length ? undefined : [];
   const controlPlane = () => [
-    ...make("control-plane", {replicas: controlPlaneMachines, taints}),
-    ...healthCheck(`${name}-control-plane`, ofControlPlane, controlPlaneMachines)
+    ...render("control-plane", {replicas: controlPlaneMachines, taints}),
+    ...healthCheck(`${name}-control-plane`, controlPlaneSelector, controlPlaneMachines)
   ];
+
   return [
-    ...make("cluster", {
+    ...render("cluster", {
       controlPlaneKind: controlPlaneMachines ? "KubeadmControlPlane" : variable("CONTROL_PLANE_KIND")
     }),
     ...(controlPlaneMachines ? controlPlane() : []),
-    ...(workers.length ? make("workers") : []),
+    ...(workers.length ? render("workers") : []),
     ...workers.flatMap((replicas, index) => {
       const group = `${name}-md-${index}`;
       const selector = {matchLabels: {"cluster.x-k8s.io/deployment-name": group}};
-      return [...make("machine-deployment", {name: group, replicas}), ...healthCheck(group, selector, replicas)];
+      return [...render("machine-deployment", {name: group, replicas}), ...healthCheck(group, selector, replicas)];
     })
   ];
 }
 
-export type ClusterContext = NonNullable<ReturnType<typeof clusterContextOf>>;
+/** Renders Cluster API objects for the plan's provider and API version. */
+export interface ClusterContext {
+  /** The API version of Cluster API objects, such as "v1beta2". */
+  api: string;
+  infrastructure: Infrastructure;
+  /** Renders an entry of data/flags/objects.yaml with the common cluster parameters and any overrides. */
+  make: (id: string, overrides?: TemplateParams) => object[];
+  /** Renders a MachineHealthCheck. Cluster API applies the label selector only within the same cluster. */
+  healthCheck: (name: string, selector: object, replicas: number) => object[];
+  /** The settings that every rendered cluster includes. */
+  values: ConfigValue[];
+}
 
-export function clusterContextOf(context: FleetContext) {
+/** Creates the renderer for cluster objects, or returns `undefined` if the provider has no template in this version. */
+export function clusterContextOf(context: FleetContext): ClusterContext | undefined {
   const infrastructure = infrastructureOf(context);
   if (!infrastructure) return undefined;
   const {machines, row} = infrastructure;
   const api = clusterApi(context);
+
   const startup = startupTime(context);
   const common: TemplateParams = {
     annotations: undefined,
@@ -157,8 +196,8 @@ export function clusterContextOf(context: FleetContext) {
     api: api.version,
     version: context.versions.capi,
     mostUnhealthy: mostUnhealthy(),
-    /** By which the add-ons find the cluster. */
-    labels: notEmpty({
+    // The add-ons select clusters by these labels.
+    labels: omitIfEmpty({
       ...addonLabels(addonsOf(context)),
       ...(context.plan.scenario.centraliseMetrics ? metricsLabels : {})
     }),
@@ -166,21 +205,21 @@ export function clusterContextOf(context: FleetContext) {
     controlPlaneMachine: machines["control-plane"],
     workerMachine: machines.worker
   };
-  const make = (id: string, places: TemplateParams = {}) => objectsOf(context.tables, id, {...common, ...places});
+
+  const render = (id: string, params: TemplateParams = {}) => objectsOf(context.tables, id, {...common, ...params});
   return {
     api: api.version,
     infrastructure,
-    make,
-    /** @param selector the labels of its machines; Cluster API looks among those of the cluster only */
+    make: render,
     healthCheck: (name: string, selector: object, replicas: number) =>
-      make("machine-health-check", {name, selector, mostUnhealthy: mostUnhealthy(replicas)}),
+      render("machine-health-check", {name, selector, mostUnhealthy: mostUnhealthy(replicas)}),
     values: [startup, ...diskValue(infrastructure, context)]
   };
 }
 
-const notEmpty = (fields: object) => (Object.keys(fields).length ? fields : undefined);
+const omitIfEmpty = (fields: object) => (Object.keys(fields).length ? fields : undefined);
 
-/** How long a machine that goes is given. */
+/** Returns the node drain and node deletion timeouts, in seconds. */
 function deletionSeconds(context: Pick<FleetContext, "tables">) {
   return {
     drainSeconds: configRule(context, "drain-timeout") * 60,
@@ -188,7 +227,7 @@ function deletionSeconds(context: Pick<FleetContext, "tables">) {
   };
 }
 
-/** Arguments are a list from v1beta2 on, and a map before. */
+/** Returns the kubeadm template parameters. `extraArgs` is a list in v1beta2 and a map in earlier API versions. */
 function kubeadmValues(
   {kubeletArgs, controllerManagerArgs, etcdDataDir, setup, nodeName}: Infrastructure,
   isV1beta2: boolean
@@ -198,7 +237,7 @@ function kubeadmValues(
   return {
     nodeName,
     kubeletExtraArgs: extraArgs(kubeletArgs),
-    clusterConfiguration: notEmpty({
+    clusterConfiguration: omitIfEmpty({
       ...(controllerManagerArgs && {controllerManager: {extraArgs: extraArgs(controllerManagerArgs)}}),
       ...(etcdDataDir && {etcd: {local: {dataDir: etcdDataDir}}})
     }),
@@ -214,26 +253,36 @@ function diskValue({disk}: Infrastructure, {catalog}: FleetContext): ConfigValue
   return [{name: `${disk.field} (GB)`, component: "cluster", value, default: disk.default, isDefault, why, source}];
 }
 
-const exportsOf = (variables: Readonly<Record<string, string>>) =>
+const formatExports = (variables: Readonly<Record<string, string>>) =>
   Object.entries(variables).map(([name, value]) => `export ${name}='${value}'`);
 
-/** clusterctl fetches the provider's own template, and a kustomization for each size adds what the plan does. */
-export function upstreamFiles(context: FleetContext, sizes = templateSizes(context), changes: object[] = []) {
-  const makers = clusterContextOf(context);
+/**
+ * Generates a script that downloads the provider's template, and a kustomization that patches it for each cluster size.
+ */
+export function upstreamFiles(
+  context: FleetContext,
+  sizes = templateSizes(context),
+  changes: object[] = []
+): ConfigFile[] {
+  const builder = clusterContextOf(context);
   return sizes.flatMap((size): ConfigFile[] => {
     const upstream = upstreamOf(size, context);
-    if (!makers || !upstream) return [];
-    const places = {provider: context.plan.scenario.provider, values: exportsOf(upstream.variables)};
+    if (!builder || !upstream) return [];
+
+    const params = {provider: context.plan.scenario.provider, values: formatExports(upstream.variables)};
     const patches = [
       ...upstream.leftOut.map((target) => ({target, patch: patchText({$patch: "delete"})})),
-      ...[...byTarget([...plannedChanges(size, makers, context), ...upstream.changes]), ...changes].map(patchOf)
+      ...[...mergeByTarget([...plannedChanges(size, builder, context), ...upstream.changes]), ...changes].map(
+        buildPatch
+      )
     ];
+
     const about = `Patches the provider's template for ${size.title}. The script build.sh downloads the template to this directory. Rerun build.sh after any change.`;
     const fields = {resources: ["template.yaml", "health-checks.yaml"], patches};
     const files = [
-      scriptFile("clusters/upstream/build.sh", context, {places}),
-      kustomization(`${UPSTREAM}/${size.id}`, fields, about, [...size.values, ...makers.values]),
-      healthChecks(size, makers)
+      scriptFile("clusters/upstream/build.sh", context, {places: params}),
+      kustomization(`${UPSTREAM}/${size.id}`, fields, about, [...size.values, ...builder.values]),
+      generateHealthChecks(size, builder)
     ];
     return upstream.lacksCredentials ? withCredentials(files, context, `${UPSTREAM}/credentials.yaml`) : files;
   });
@@ -242,67 +291,79 @@ export function upstreamFiles(context: FleetContext, sizes = templateSizes(conte
 export function upstreamVariables(context: FleetContext): ConfigFile[] {
   const upstream = templateSizes(context).flatMap((size) => upstreamOf(size, context) ?? [])[0];
   if (!upstream) return [];
-  const text = ["# shellcheck shell=bash disable=SC2016", ...exportsOf(upstream.variables), ""].join("\n");
+  const text = ["# shellcheck shell=bash disable=SC2016", ...formatExports(upstream.variables), ""].join("\n");
   const about =
     "Values that build.sh substitutes into the provider's template. All other template variables are set per cluster. If a value is the same for all clusters, you can add it here. After you edit this file, headroom config no longer overwrites it.";
   return [configFile({path: `${UPSTREAM}/variables.sh`, text, about})];
 }
 
-function plannedChanges({controlPlaneMachines, workers}: ClusterSize, makers: ClusterContext, context: FleetContext) {
-  const {only} = makers.infrastructure.upstream ?? {};
-  const isOne = only && makers.api === "v1beta2" && (!only.since || hasReached(context.versions.provider, only.since));
+function plannedChanges({controlPlaneMachines, workers}: ClusterSize, builder: ClusterContext, context: FleetContext) {
+  const {only} = builder.infrastructure.upstream ?? {};
+  const hasSingleApi =
+    only && builder.api === "v1beta2" && (!only.since || hasReached(context.versions.provider, only.since));
   const versions = [
     ["v1beta1", "v1.10"] as const,
-    ...(makers.api === "v1beta2" ? [["v1beta2", "v1.11"] as const] : [])
-  ].filter(([api]) => !isOne || api === only.api);
+    ...(builder.api === "v1beta2" ? [["v1beta2", "v1.11"] as const] : [])
+  ].filter(([api]) => !hasSingleApi || api === only.api);
   return [
-    ...makers.make("upstream-changes", {controlPlaneMachines, workers: workers[0]}),
+    ...builder.make("upstream-changes", {controlPlaneMachines, workers: workers[0]}),
     ...versions.flatMap(([api, version]) =>
       objectsOf(context.tables, "upstream-deletion", {...deletionSeconds(context), api, version})
     )
   ];
 }
 
-const isFields = (value: unknown): value is TemplateParams => value?.constructor === Object;
-const merged = (one: unknown, other: unknown): unknown =>
-  isFields(one) && isFields(other)
-    ? {...one, ...Object.fromEntries(Object.entries(other).map(([key, value]) => [key, merged(one[key], value)]))}
-    : other;
+const isPlainObject = (value: unknown): value is TemplateParams => value?.constructor === Object;
+const deepMerge = (base: unknown, override: unknown): unknown =>
+  isPlainObject(base) && isPlainObject(override)
+    ? {
+        ...base,
+        ...Object.fromEntries(Object.entries(override).map(([key, value]) => [key, deepMerge(base[key], value)]))
+      }
+    : override;
 
-function byTarget(
+function mergeByTarget(
   changes: readonly {kind?: string; name?: string | undefined; version?: string | undefined}[]
 ): object[] {
   const groups = group(changes, ({kind, name, version}) => `${kind} ${name} ${version}`);
-  return [...groups.values()].map((same) => same.reduce<unknown>(merged, {}) as object);
+  return [...groups.values()].map((same) => same.reduce<unknown>(deepMerge, {}) as object);
 }
 
-/** Kustomize takes the object from the target; kind and name of the patch are not looked at. */
-const patchOf = ({fields, ...target}: {readonly fields?: object}) => ({target, patch: patchText(fields)});
+/** Builds a Kustomize patch. Kustomize selects the object by `target`, and ignores the kind and name in the patch. */
+const buildPatch = ({fields, ...target}: {readonly fields?: object}) => ({target, patch: patchText(fields)});
 const patchText = ({metadata, ...fields}: {readonly metadata?: object; readonly $patch?: string} = {}) =>
   templateYaml([{apiVersion: "v1", kind: "any", metadata: {name: "any", ...metadata}, ...fields}]);
 
-function healthChecks({id, title, controlPlaneMachines, workers}: ClusterSize, makers: ClusterContext): ConfigFile {
+function generateHealthChecks(
+  {id, title, controlPlaneMachines, workers}: ClusterSize,
+  builder: ClusterContext
+): ConfigFile {
   const name = variable("CLUSTER_NAME");
   const key = "cluster.x-k8s.io/control-plane";
   return configFile({
     path: `${UPSTREAM}/${id}/health-checks.yaml`,
     text: templateYaml([
-      ...makers.healthCheck(`${name}-control-plane`, {matchLabels: {[key]: ""}}, controlPlaneMachines),
-      ...makers.healthCheck(`${name}-workers`, {matchExpressions: [{key, operator: "DoesNotExist"}]}, workers[0] ?? 0)
+      ...builder.healthCheck(`${name}-control-plane`, {matchLabels: {[key]: ""}}, controlPlaneMachines),
+      ...builder.healthCheck(`${name}-workers`, {matchExpressions: [{key, operator: "DoesNotExist"}]}, workers[0] ?? 0)
     ]),
     about: `MachineHealthChecks that replace unhealthy machines in ${title}.`,
-    values: makers.values
+    values: builder.values
   });
 }
 
-/** Above this share of unhealthy machines something else is wrong, and nothing is replaced. As in CAPX's templates. */
-const MOST_UNHEALTHY_PERCENT = 40;
+/**
+ * Remediation stops above this share of unhealthy machines, which suggests a wider fault. CAPX's templates use it too.
+ */
+const MAX_UNHEALTHY_PERCENT = 40;
 
 /**
- * Whether the share of a group is less than one machine. Cluster API rounds it down, so that such a group would never
- * have any replaced. Source: Cluster API v1.14.0, getMaxUnhealthy.
+ * Returns whether the `maxUnhealthy` percentage of a group is less than one machine. Cluster API rounds it down, so
+ * such a group would never be remediated. Source: Cluster API v1.14.0, getMaxUnhealthy.
  */
-export const isBelowShare = (machines: number) => machines * MOST_UNHEALTHY_PERCENT < 100;
+export const isBelowShare = (machines: number): boolean => machines * MAX_UNHEALTHY_PERCENT < 100;
 
-export const mostUnhealthy = (machines = Number.POSITIVE_INFINITY) =>
-  isBelowShare(machines) ? 1 : `${MOST_UNHEALTHY_PERCENT}%`;
+/**
+ * Returns `maxUnhealthy` for a group of this many machines: a percentage, or 1 if the percentage would round to zero.
+ */
+export const mostUnhealthy = (machines = Number.POSITIVE_INFINITY): number | string =>
+  isBelowShare(machines) ? 1 : `${MAX_UNHEALTHY_PERCENT}%`;

@@ -1,4 +1,6 @@
-import type {Catalog} from "../../../catalog/tables.js";
+// Lists the Cluster API providers to install, with their releases, credentials and dependencies.
+
+import type {Catalog, ConfigTables} from "../../../catalog/tables.js";
 import {hasReached, isMinor} from "../../../catalog/versions.js";
 import {managerOf, ownProviders} from "../../../catalog/vocabulary.js";
 import {hasOwnVersion} from "../../../sizing/demand/controllers.js";
@@ -6,22 +8,34 @@ import type {ConfigContext} from "../context.js";
 import {operatorOf} from "../versions.js";
 import type {TunedManager} from "./settings.js";
 
+type ProviderTemplate = ConfigTables["providerTemplates"][number];
+
+/** A Cluster API provider to install, identified by its operator kind, its clusterctl flag and its name. */
 export interface Installed {
   readonly kind: string;
   readonly flag: string;
   readonly name: string;
   readonly namespace: string;
-  /** Undefined where the plan tunes nothing: `release` is taken, or else the newest. */
+  /**
+   * The provider's tuned controller. If it is `undefined`, `release` or else the newest release is installed unchanged.
+   */
   readonly manager?: TunedManager;
   readonly release?: string | undefined;
 }
 
-type Named = Pick<Installed, "kind" | "flag" | "name">;
+type ProviderIdentity = Pick<Installed, "kind" | "flag" | "name">;
 
-const infrastructure = (name: string): Named => ({kind: "InfrastructureProvider", flag: "--infrastructure", name});
+const infrastructure = (name: string): ProviderIdentity => ({
+  kind: "InfrastructureProvider",
+  flag: "--infrastructure",
+  name
+});
 
-/** The Bare Metal Operator is no provider of clusterctl: it is there before, with an Ironic that has addresses of its own. */
-const clusterctlNames: Readonly<Partial<Record<TunedManager["component"], Named>>> = {
+/**
+ * The Bare Metal Operator is absent: it is not a clusterctl provider, and is installed earlier with a site-specific
+ * Ironic.
+ */
+const clusterctlNames: Readonly<Partial<Record<TunedManager["component"], ProviderIdentity>>> = {
   core: {kind: "CoreProvider", flag: "--core", name: "cluster-api"},
   kcp: {kind: "ControlPlaneProvider", flag: "--control-plane", name: "kubeadm"},
   cabpk: {kind: "BootstrapProvider", flag: "--bootstrap", name: "kubeadm"},
@@ -32,63 +46,98 @@ const clusterctlNames: Readonly<Partial<Record<TunedManager["component"], Named>
 
 export function installed(managers: readonly TunedManager[], context: ConfigContext): Installed[] {
   const tuned = managers.flatMap((manager) => {
-    const named = clusterctlNames[manager.component];
-    return named ? [{...named, namespace: manager.row.namespace, manager}] : [];
+    const identity = clusterctlNames[manager.component];
+    return identity ? [{...identity, namespace: manager.row.namespace, manager}] : [];
   });
   return [...tuned, ...helpers(managers, context)];
 }
 
-/** What template.yaml says of the provider's manager besides its credentials. */
-export const managerExtras = ({plan, tables}: Pick<ConfigContext, "plan" | "tables">) =>
+/** Returns the infrastructure controller's requirements other than credentials, such as an IPAM provider. */
+export const managerExtras = ({
+  plan,
+  tables
+}: Pick<ConfigContext, "plan" | "tables">): NonNullable<ProviderTemplate["extras"]> =>
   tables.providerTemplates.find(({provider}) => provider === plan.scenario.provider)?.extras ?? {};
 
-const ownManager = (managers: readonly TunedManager[]) => managers.find(({component}) => hasOwnVersion(component));
+const findProviderManager = (managers: readonly TunedManager[]) =>
+  managers.find(({component}) => hasOwnVersion(component));
 
-/** Providers that the plan tunes nothing of, and without which what follows does not work. */
+/** Returns the Helm add-on and IPAM providers that the clusters require. The plan does not tune them. */
 export function helpers(managers: readonly TunedManager[], {plan, tables, versions}: ConfigContext): Installed[] {
-  const release = hasReached(versions.capi, "v1.11") ? "v0.6.4" : undefined; // of the contract v1beta2, by its metadata.yaml
+  // This release implements the v1beta2 contract, according to its metadata.yaml.
+  const release = hasReached(versions.capi, "v1.11") ? "v0.6.4" : undefined;
   const hasCharts = tables.addons.some(
     ({provider, by}) => provider === plan.scenario.provider && by === "HelmChartProxy"
   );
-  const [own, {ipam}] = [ownManager(managers), managerExtras({plan, tables})];
+  const providerManager = findProviderManager(managers);
+  const {ipam} = managerExtras({plan, tables});
+
   return [
     ...(hasCharts ? [{kind: "AddonProvider", flag: "--addon", name: "helm", namespace: "caaph-system", release}] : []),
-    ...(own && ipam && hasReached(own.version, ipam.since)
+    ...(providerManager && ipam && hasReached(providerManager.version, ipam.since)
       ? [{kind: "IPAMProvider", flag: "--ipam", name: ipam.name, namespace: ipam.namespace}]
       : [])
   ];
 }
 
-/** Flags are known at the newest patch of a minor; the Bare Metal Operator has it in the branch of the minor. */
+/**
+ * Returns the release to install. A minor version resolves to its newest patch, which the flag catalog describes, or to
+ * its release branch for the Bare Metal Operator.
+ */
 export function releaseOf({component, version}: Pick<TunedManager, "component" | "version">, catalog: Catalog): string {
   if (component === "bmo") return isMinor(version) ? `release-${version.slice(1)}` : version;
   const product = hasOwnVersion(component) ? component : "capi";
   return catalog.capiVersions.find((row) => row.component === product && row.version === version)?.patch ?? version;
 }
 
-export const versionVariable = ({component}: Pick<TunedManager, "component">) =>
+/** Returns the name of the shell variable that holds a controller's version in the install scripts. */
+export const versionVariable = ({component}: Pick<TunedManager, "component">): "operator" | "provider" | "capi" =>
   component === "bmo" ? "operator" : hasOwnVersion(component) ? "provider" : "capi";
 
-/** What the scripts are given versions of, in this order. */
-export function productsOf(managers: readonly TunedManager[], {catalog}: Pick<ConfigContext, "catalog">) {
+/** A separately released product whose version the install scripts take as an argument. */
+export interface ProductVersion {
+  /** The shell variable that holds the version. */
+  variable: string;
+  /** The product's name, for use in a sentence. */
+  called: string;
+  version: string;
+}
+
+/** Returns the products whose versions the install scripts take as arguments, in argument order. */
+export function productsOf(
+  managers: readonly TunedManager[],
+  {catalog}: Pick<ConfigContext, "catalog">
+): ProductVersion[] {
   const products = {capi: "Cluster API", provider: "the provider", operator: "the Bare Metal Operator"};
-  return Object.entries(products).flatMap(([variable, called]) => {
-    const manager = managers.find((one) => versionVariable(one) === variable);
-    return manager ? [{variable, called, version: releaseOf(manager, catalog)}] : [];
+  return Object.entries(products).flatMap(([variable, displayName]) => {
+    const manager = managers.find((candidate) => versionVariable(candidate) === variable);
+    return manager ? [{variable, called: displayName, version: releaseOf(manager, catalog)}] : [];
   });
 }
 
-/** What the manager of the plan's provider signs in with; undefined where it needs nothing. */
-export const managerCredentials = ({plan, tables}: Pick<ConfigContext, "plan" | "tables">) =>
+/** Returns the credentials that the infrastructure controller needs, or `undefined` if it needs none. */
+export const managerCredentials = ({
+  plan,
+  tables
+}: Pick<ConfigContext, "plan" | "tables">): ProviderTemplate["manager"] =>
   tables.providerTemplates.find(({provider, manager}) => provider === plan.scenario.provider && manager)?.manager;
 
+/** Returns the infrastructure controller if it needs credentials, and otherwise `undefined`. */
 export const signsIn = (managers: readonly TunedManager[], context: ConfigContext): TunedManager | undefined =>
   managerCredentials(context) &&
   managers.find(({manager, component}) => manager === "infrastructure" && component !== "bmo");
 
-/** The manifest of a controller without whose definitions the provider's manager does not start. */
-export function resourceController(managers: readonly TunedManager[], context: Pick<ConfigContext, "plan" | "tables">) {
-  const [own, releases] = [ownManager(managers), managerExtras(context).operatorReleases];
-  const version = own && releases && operatorOf(own.component, own.version, context.tables);
+/**
+ * Returns the manifest URL of the controller whose CRDs the provider requires, such as the OpenStack Resource
+ * Controller. Returns `undefined` if the provider requires none.
+ */
+export function resourceController(
+  managers: readonly TunedManager[],
+  context: Pick<ConfigContext, "plan" | "tables">
+): string | undefined {
+  const providerManager = findProviderManager(managers);
+  const releases = managerExtras(context).operatorReleases;
+  const version =
+    providerManager && releases && operatorOf(providerManager.component, providerManager.version, context.tables);
   return version && `${releases}/${version}/install.yaml`;
 }

@@ -1,3 +1,5 @@
+// Generates the Kustomize patches and overlays that tune and shard the Cluster API controllers.
+
 import {factsNamed} from "../../../catalog/vocabulary.js";
 import {formatList} from "../../../text/format.js";
 import {type ConfigFile, type ConfigValue, configFile} from "../config-file.js";
@@ -7,23 +9,26 @@ import {kustomization, manifestFile, objectsOf, toYaml} from "../yaml.js";
 import {helpers, type Installed, managerCredentials, signsIn} from "./installed.js";
 import {affinityOf, replicasOf, resourceSettings, resourcesOf, type TunedManager} from "./settings.js";
 
-/** The folder of a manager below controllers/: what can be sharded lies apart from what cannot. */
-const folderOf = ({row}: Pick<TunedManager, "row">) => (row.shardable ? "cluster-api" : "infrastructure");
+/** Returns a controller's directory under controllers/, which separates shardable controllers from the others. */
+const getDirectory = ({row}: Pick<TunedManager, "row">) => (row.shardable ? "cluster-api" : "infrastructure");
 
-/** The folder of the providers that nothing is patched of. */
-const BESIDE = "beside";
+/** The directory for providers that are installed without patches. */
+const AUXILIARY_DIRECTORY = "beside";
 
-/** Where fetch-components.sh puts the manifests of a manager or a provider, below controllers/. */
-export const manifestsOf = ({manager, name}: Pick<Installed, "manager" | "name">) =>
-  `${manager ? `${folderOf(manager)}/${manager.component}` : `${BESIDE}/${name}`}-components.yaml`;
+/** Returns the path, relative to controllers/, where fetch-components.sh saves a provider's manifests. */
+export const manifestsOf = ({manager, name}: Pick<Installed, "manager" | "name">): string =>
+  `${manager ? `${getDirectory(manager)}/${manager.component}` : `${AUXILIARY_DIRECTORY}/${name}`}-components.yaml`;
 
-const fileOf = (path: string) => path.slice(path.lastIndexOf("/") + 1);
+const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);
 
 /**
- * A JSON patch that adds arguments one by one: a list of them in a strategic merge would replace the manifest's own. The
- * first operation fails where the container is another, as with a proxy in front of it.
+ * Builds a JSON patch that appends arguments, because a strategic merge would replace the existing list. Its first
+ * operation fails if another container, such as a proxy, is at the expected index.
  */
-export function argumentOperations({row}: Pick<TunedManager, "row">, values: readonly ConfigValue[]) {
+export function argumentOperations(
+  {row}: Pick<TunedManager, "row">,
+  values: readonly ConfigValue[]
+): {op: string; path: string; value: string}[] {
   const container = `/spec/template/spec/containers/${row.containerIndex}`;
   return [
     {op: "test", path: `${container}/name`, value: row.container},
@@ -31,90 +36,106 @@ export function argumentOperations({row}: Pick<TunedManager, "row">, values: rea
   ];
 }
 
-export function targetOf({row}: Pick<TunedManager, "row">) {
+export function targetOf({
+  row
+}: Pick<TunedManager, "row">): Record<"group" | "version" | "kind" | "name" | "namespace", string> {
   return {group: "apps", version: "v1", kind: "Deployment", name: row.deployment, namespace: row.namespace};
 }
 
-/** Requests, limits and placement of a manager, to be merged into its Deployment. */
-function mergeOf(manager: TunedManager, resources: readonly ConfigValue[], context: ConfigContext): string {
+/** Returns the merge patch, as YAML, that sets a controller's requests, limits and pod placement. */
+function formatMergePatch(manager: TunedManager, resources: readonly ConfigValue[], context: ConfigContext): string {
   const env = changedOf(manager.environment).map(({name, value}) => ({name, value: String(value)}));
   const {requests, limits} = resourcesOf(resources);
-  const places = {
+  const params = {
     ...manager.row,
     replicas: replicasOf(manager),
     affinity: affinityOf(manager, context),
     env: env.length ? env : undefined,
     resources: {requests, limits: factsNamed(manager.component)?.limitsCpu ? {...limits, cpu: null} : limits}
   };
-  return toYaml(...objectsOf(context.tables, "manager", places));
+  return toYaml(...objectsOf(context.tables, "manager", params));
 }
 
-/** Kustomize takes the object from the target; the name in the patch is not looked at. */
-export function deletion(kind: string, name?: string) {
+/**
+ * Builds a Kustomize patch that deletes objects. Kustomize selects them by `target`, and ignores the name in the patch.
+ */
+export function deletion(
+  kind: string,
+  name?: string
+): {target: {kind: string; name: string | undefined}; patch: string} {
   return {target: {kind, name}, patch: toYaml({$patch: "delete", apiVersion: "v1", kind, metadata: {name: "any"}})};
 }
 
 export function patchFiles(managers: readonly TunedManager[], context: ConfigContext): ConfigFile[] {
-  const folders = [...new Set(managers.map(folderOf))];
-  const beside = helpers(managers, context);
+  const folders = [...new Set(managers.map(getDirectory))];
+  const auxiliary = helpers(managers, context);
   return [
-    ...managers.flatMap((manager) => patchesOf(manager, context)),
+    ...managers.flatMap((manager) => generatePatches(manager, context)),
     ...folders.map((folder) => folderKustomization(folder, managers, context)),
-    ...(beside.length ? [besideKustomization(beside, managers)] : [])
+    ...(auxiliary.length ? [auxiliaryKustomization(auxiliary, managers)] : [])
   ];
 }
 
 export function allManagers(managers: readonly TunedManager[], context: ConfigContext): ConfigFile {
-  const folders = [...managers.map(folderOf), ...helpers(managers, context).map(() => BESIDE)];
+  const folders = [...managers.map(getDirectory), ...helpers(managers, context).map(() => AUXILIARY_DIRECTORY)];
   const about = "Installs all controllers. Run fetch-components.sh first, then kubectl apply -k controllers.";
   return kustomization("controllers", {resources: [...new Set(folders)]}, about);
 }
 
-function patchesOf(manager: TunedManager, context: ConfigContext): ConfigFile[] {
+function generatePatches(manager: TunedManager, context: ConfigContext): ConfigFile[] {
   const {settings, environment, resources, row, component} = manager;
-  const path = `controllers/${folderOf(manager)}/${component}`;
+  const path = `controllers/${getDirectory(manager)}/${component}`;
   const changed = changedOf(settings);
-  const ofArguments = configFile({
+
+  const argumentsFile = configFile({
     path: `${path}-arguments.yaml`,
     text: toYaml(argumentOperations(manager, changed)),
     about: `Adds flags to ${row.deployment}. This is a JSON patch, because a merge patch would replace the existing arguments.`,
     values: settings
   });
-  const ofResources = configFile({
+  const resourcesFile = configFile({
     path: `${path}-resources.yaml`,
-    text: mergeOf(manager, resources, context),
+    text: formatMergePatch(manager, resources, context),
     about: `Sets requests, limits and pod placement for ${row.deployment}. The upstream manifest runs a single replica.`,
     values: [...(changed.length ? [] : settings), ...environment, ...resources]
   });
-  return changed.length ? [ofArguments, ofResources] : [ofResources];
+  return changed.length ? [argumentsFile, resourcesFile] : [resourcesFile];
 }
 
-function folderKustomization(folder: string, all: readonly TunedManager[], context: ConfigContext): ConfigFile {
-  const managers = all.filter((manager) => folderOf(manager) === folder);
+function folderKustomization(folder: string, allTuned: readonly TunedManager[], context: ConfigContext): ConfigFile {
+  const managers = allTuned.filter((manager) => getDirectory(manager) === folder);
   const tuned = managers.flatMap((manager) =>
-    patchesOf(manager, context).map(({path}) => ({path: fileOf(path), target: targetOf(manager)}))
+    generatePatches(manager, context).map(({path}) => ({path: baseName(path), target: targetOf(manager)}))
   );
+
   const secret = signsIn(managers, context) && managerCredentials(context)?.secret.name;
-  const resources = managers.map((manager) => fileOf(manifestsOf({manager, name: ""})));
+  const resources = managers.map((manager) => baseName(manifestsOf({manager, name: ""})));
   const patches = [...tuned, ...(secret ? [deletion("Secret", secret)] : [])];
   const about = `Patches ${formatList(managers.map(({row}) => row.deployment))} in the manifests that fetch-components.sh downloads to this directory.`;
   return kustomization(`controllers/${folder}`, {resources, patches}, about);
 }
 
-/** Kustomize takes no object twice, and a namespace that managers lie in comes with them. */
-function besideKustomization(beside: readonly Installed[], managers: readonly TunedManager[]): ConfigFile {
-  const theirs = beside.filter(({namespace}) => managers.some(({row}) => row.namespace === namespace));
-  const patches = theirs.map(({namespace}) => deletion("Namespace", namespace));
-  const resources = beside.map((one) => fileOf(manifestsOf(one)));
+/**
+ * Generates the kustomization for unpatched providers. It removes any Namespace that a tuned controller also defines,
+ * because Kustomize rejects duplicates.
+ */
+function auxiliaryKustomization(auxiliary: readonly Installed[], managers: readonly TunedManager[]): ConfigFile {
+  const inSharedNamespace = auxiliary.filter(({namespace}) => managers.some(({row}) => row.namespace === namespace));
+  const patches = inSharedNamespace.map(({namespace}) => deletion("Namespace", namespace));
+  const resources = auxiliary.map((provider) => baseName(manifestsOf(provider)));
   const about =
     "Additional providers that the clusters require. The script fetch-components.sh downloads them to this directory.";
-  return kustomization(`controllers/${BESIDE}`, {resources, patches: patches.length ? patches : undefined}, about);
+  return kustomization(
+    `controllers/${AUXILIARY_DIRECTORY}`,
+    {resources, patches: patches.length ? patches : undefined},
+    about
+  );
 }
 
 /**
- * Shards of the managers that can be sharded: each instance in a namespace of its own, where its lease lies, and
- * watching the one namespace of its clusters. The instance as shipped keeps definitions and webhooks; it must see all
- * namespaces for them, and reconciles nothing.
+ * Generates an overlay for each controller shard. A shard runs and holds its lease in one namespace, and watches one
+ * other namespace that contains its clusters. The upstream instance keeps the CRDs and webhooks, so it must see all
+ * namespaces, but it reconciles nothing.
  */
 export function shardFiles(managers: readonly TunedManager[], context: ConfigContext): ConfigFile[] {
   const shardable = managers.filter(({row}) => row.shardable);
@@ -130,8 +151,11 @@ export function shardFiles(managers: readonly TunedManager[], context: ConfigCon
   ];
 }
 
-/** Kinds that exist once in a management cluster, or that the shard's own namespace stands in for. */
-const ONCE = [
+/**
+ * Shard overlays delete these kinds, because they exist once per management cluster or are replaced by the shard's
+ * namespace.
+ */
+const CLUSTER_WIDE_KINDS = [
   "Namespace",
   "CustomResourceDefinition",
   "ValidatingWebhookConfiguration",
@@ -140,19 +164,19 @@ const ONCE = [
 
 function shardKustomization(shard: number, managers: readonly TunedManager[], context: ConfigContext): ConfigFile {
   const settings = managers.map((manager) => shardSettings(shard, manager, context));
-  const singletons = managers.flatMap(({row}) => row.singletons.map((one) => one.split("/")));
-  const places = {
+  const singletons = managers.flatMap(({row}) => row.singletons.map((singleton) => singleton.split("/")));
+  const params = {
     shard,
     watched: shardNamespace(shard),
     namespace: managerNamespace(shard),
     nameSuffix: nameSuffix(shard),
     patches: [
-      ...[...ONCE.map((kind) => [kind]), ...singletons].map(([kind = "", name]) => deletion(kind, name)),
+      ...[...CLUSTER_WIDE_KINDS.map((kind) => [kind]), ...singletons].map(([kind = "", name]) => deletion(kind, name)),
       ...managers.map((manager, index) => argumentsPatch(manager, settings[index] ?? []))
     ]
   };
   const path = `shards/shard-${shard}/kustomization.yaml`;
-  return manifestFile("shards/kustomization.yaml", context, {path, places, values: settings.flat()});
+  return manifestFile("shards/kustomization.yaml", context, {path, places: params, values: settings.flat()});
 }
 
 function shardSettings(shard: number, {component, version, row}: TunedManager, context: ConfigContext): ConfigValue[] {
@@ -173,18 +197,19 @@ const argumentsPatch = (manager: TunedManager, values: readonly ConfigValue[]) =
   patch: toYaml(argumentOperations(manager, values))
 });
 
-/** A watch filter that no object bears, or a namespace that holds nothing: the webhook owner reconciles nothing. */
+/** The webhook instance uses this name as a watch filter or namespace that matches nothing, so it never reconciles. */
 const NO_OBJECT = "webhooks-only";
 
 function webhookOwner(managers: readonly TunedManager[], context: ConfigContext): ConfigFile {
   const owners = managers.map((manager) => ({
     manager,
-    filter: idle(manager, context),
+    filter: idleSetting(manager, context),
     resources: ownerResources(manager, context)
   }));
+
   const patches = owners.flatMap(({manager, filter, resources}) => [
     argumentsPatch(manager, [filter]),
-    {target: targetOf(manager), patch: mergeOf(manager, resources, context)}
+    {target: targetOf(manager), patch: formatMergePatch(manager, resources, context)}
   ]);
   const about =
     "The upstream controller instance, which owns all CRDs and serves the webhooks. It caches the objects of every shard.";
@@ -192,8 +217,11 @@ function webhookOwner(managers: readonly TunedManager[], context: ConfigContext)
   return kustomization("shards/webhook-owner", {resources: ["../../controllers/cluster-api"], patches}, about, values);
 }
 
-/** The flag by which a manager reconciles nothing. BMO has no watch filter, but its webhooks read no other objects. */
-function idle({component, version, row}: TunedManager, context: ConfigContext): ConfigValue {
+/**
+ * Returns the flag that stops a controller from reconciling. The Bare Metal Operator has no watch filter, but it can
+ * watch an empty namespace because its webhooks read no other objects.
+ */
+function idleSetting({component, version, row}: TunedManager, context: ConfigContext): ConfigValue {
   const hasFilter = isKnown(context.tables, component, "--watch-filter", version);
   const why = hasFilter
     ? "No object matches this filter, so the instance only serves webhooks. Using --namespace would hide other namespaces from the webhooks"
@@ -202,11 +230,14 @@ function idle({component, version, row}: TunedManager, context: ConfigContext): 
   return setting(context, {component, name, value: NO_OBJECT, why, source: row.source});
 }
 
-/** CPU of a shard, but the memory of all: it works little and caches everything. */
+/**
+ * Returns the webhook instance's resources: the CPU of one shard, and the memory of all shards, whose objects it
+ * caches.
+ */
 function ownerResources(manager: TunedManager, context: ConfigContext): ConfigValue[] {
-  const whole = resourceSettings(manager, context, 1);
+  const unsharded = resourceSettings(manager, context, 1);
   return [
     ...manager.resources.filter(({name}) => name.endsWith(".cpu")),
-    ...whole.filter(({name}) => name.endsWith(".memory"))
+    ...unsharded.filter(({name}) => name.endsWith(".memory"))
   ];
 }

@@ -1,3 +1,5 @@
+// Generates the script that sets memory requests and limits for platform pods whose caches grow with the fleet.
+
 import {configRule} from "../../../catalog/flags.js";
 import {estimateOf, evaluateAsNumbers} from "../../../engine/value.js";
 import {createSizingContext} from "../../../sizing/base/context.js";
@@ -7,27 +9,33 @@ import type {ConfigFile} from "../config-file.js";
 import {type ConfigContext, isSmall, largestDemand} from "../context.js";
 import {scriptFile} from "../yaml.js";
 
-/** A limit holds the high end of the pod's cache beside all that its component asks for. clusterctl brings cert-manager. */
+/**
+ * Generates limit-memory.sh, unless the fleet is small and has no custom operators. Each limit covers the high estimate
+ * of the pod's cache plus its component's request. cert-manager is always included, because clusterctl installs it.
+ */
 export function memoryLimits(config: ConfigContext): ConfigFile[] {
   const {plan, catalog} = config;
   const demand = largestDemand(config);
   const context = contextOfPart(demand.id, plan.management, createSizingContext(plan.scenario, catalog));
   const {components} = resolvePlatform(context);
-  const [floor, step] = [configRule(config, "manager-memory-floor"), configRule(config, "manager-memory-step")];
-  const inSteps = (...mib: number[]) => mib.map((one) => step * Math.ceil(one / step)).join(" ");
+  const floor = configRule(config, "manager-memory-floor");
+  const step = configRule(config, "manager-memory-step");
+  const formatRounded = (...mib: number[]) => mib.map((amount) => step * Math.ceil(amount / step)).join(" ");
+
   const rows = catalog.components.filter(
-    (row) => row.id === "cert-manager" || components.some((one) => one.row === row)
+    (row) => row.id === "cert-manager" || components.some((component) => component.row === row)
   );
-  const calls = catalog.watchers.flatMap((pod) => {
+  const commands = catalog.watchers.flatMap((pod) => {
     const row = rows.findLast(({id}) => pod.components.includes(id));
-    const cache = (kB: number) => (kB * 1_000 * evaluateAsNumbers(() => watchedBy(pod, demand, context))) / 2 ** 20;
+    const cacheMiB = (kB: number) => (kB * 1_000 * evaluateAsNumbers(() => watchedBy(pod, demand, context))) / 2 ** 20;
     if (!row) return [];
-    return `limit_memory ${pod.selector} ${inSteps(pod.requestMiB + cache(pod.likely), floor + 1_024 * row.memoryGiB + cache(pod.high))}`;
+    return `limit_memory ${pod.selector} ${formatRounded(pod.requestMiB + cacheMiB(pod.likely), floor + 1_024 * row.memoryGiB + cacheMiB(pod.high))}`;
   });
+
   const operators = components.find(({row}) => row.id === "own");
   const gib =
     operators &&
     evaluateAsNumbers(() => estimateOf(requestRange({...operators, count: undefined}, demand, context).memoryGiB));
-  const places = {calls, own: gib && inSteps(1_024 * gib.likely, 1_024 * gib.high)};
-  return isSmall(config) && !operators ? [] : [scriptFile("controllers/limit-memory.sh", config, {places})];
+  const params = {calls: commands, own: gib && formatRounded(1_024 * gib.likely, 1_024 * gib.high)};
+  return isSmall(config) && !operators ? [] : [scriptFile("controllers/limit-memory.sh", config, {places: params})];
 }

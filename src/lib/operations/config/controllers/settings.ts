@@ -1,3 +1,6 @@
+// Computes the flags, environment variables, resources and replica count of each Cluster API controller from the plan's
+// demand.
+
 import {configRule} from "../../../catalog/flags.js";
 import type {CapiDefault} from "../../../catalog/reference-schemas.js";
 import {defaultOf as capiDefault} from "../../../catalog/versions.js";
@@ -15,7 +18,10 @@ import {defaultOf, flagOf, isDeprecated, isKnown, rangesOf, scaledDefault, setti
 import {instancesOf, isPlansVersion, type ShippedManager, shippedManagers} from "../providers.js";
 import {objectsOf} from "../yaml.js";
 
-/** A manager that elects no leader works in every pod: two of CAPM3 give one host to two machines. */
+/**
+ * Enables leader election if the upstream manifest omits it. Otherwise, two CAPM3 pods can assign one host to two
+ * machines.
+ */
 function leaderSettings({component, version, row}: ShippedManager, context: ConfigContext): ConfigValue[] {
   const name = "--leader-elect";
   if (row.elects || !isKnown(context.tables, component, name, version)) return [];
@@ -24,79 +30,101 @@ function leaderSettings({component, version, row}: ShippedManager, context: Conf
   return [setting(context, {component, name, value: true, why, source: row.source})];
 }
 
-/** Connections to workload clusters that are looked after at once, under the name of the version. */
-function cacheSettings(shipped: ShippedManager, context: ConfigContext): ConfigValue[] {
-  const {component, version} = shipped;
+/**
+ * Sets how many workload cluster connections are reconciled concurrently, using the flag name of the target version.
+ */
+function cacheSettings(deployment: ShippedManager, context: ConfigContext): ConfigValue[] {
+  const {component, version} = deployment;
   const names = ["--clustercache-concurrency", "--clustercachetracker-concurrency"];
   return names
     .filter((name) => isKnown(context.tables, component, name, version))
     .map((name) => {
-      const given = defaultNumber(name, shipped, context);
-      const scaled = scaledDefault(shipped, "--clustercache-concurrency", context) ?? given;
-      const why = scaled > given ? atLeast(scaled) : "The default, which matches the other concurrency settings";
-      return setting(context, {component, name, value: Math.max(given, scaled), why, source: "capi"});
+      const defaultValue = defaultNumber(name, deployment, context);
+      const scaled = scaledDefault(deployment, "--clustercache-concurrency", context) ?? defaultValue;
+      const why =
+        scaled > defaultValue
+          ? explainScaledDefault(scaled)
+          : "The default, which matches the other concurrency settings";
+      return setting(context, {component, name, value: Math.max(defaultValue, scaled), why, source: "capi"});
     });
 }
 
-function syncSettings(shipped: ShippedManager, context: ConfigContext): ConfigValue[] {
-  const {component, version} = shipped;
+function syncSettings(deployment: ShippedManager, context: ConfigContext): ConfigValue[] {
+  const {component, version} = deployment;
   const name = "--sync-period";
   if (!isKnown(context.tables, component, name, version)) return [];
+
   const {syncPeriodMin} = context.plan.scenario;
-  const limit = syncLimit(shipped, context);
+  const limit = syncLimit(deployment, context);
   if (limit) {
     const why = `Capped at ${limit.minutes} minutes instead of the planned ${syncPeriodMin}. ${limit.reason}`;
     return [setting(context, {component, name, value: `${limit.minutes}m`, why, source: limit.source})];
   }
-  const restart = largestDemand(context).controllers.find(({id}) => id === shipped.manager)?.tunedRestartMinutes;
+
+  const restart = largestDemand(context).controllers.find(({id}) => id === deployment.manager)?.tunedRestartMinutes;
   const catchUp = Math.ceil(restart?.likely ?? 0);
   const longest = evaluateAsNumbers(() => ruleValue(context.catalog, "longest-sync-period"));
   if (catchUp > syncPeriodMin && longest > syncPeriodMin) {
-    const times = configRule(context, "sync-period-restarts");
-    const why = `The controller needs ${catchUp} minutes to catch up after a restart, and must finish before the next resync. The period is ${times} times that long, up to ${longest} minutes. Formula: min(${longest}, ${times} × ${catchUp})`;
-    const value = `${Math.min(longest, times * catchUp)}m`;
+    const multiplier = configRule(context, "sync-period-restarts");
+    const why = `The controller needs ${catchUp} minutes to catch up after a restart, and must finish before the next resync. The period is ${multiplier} times that long, up to ${longest} minutes. Formula: min(${longest}, ${multiplier} × ${catchUp})`;
+    const value = `${Math.min(longest, multiplier * catchUp)}m`;
     return [setting(context, {component, name, value, why, source: "headroom"})];
   }
+
   const why = "Matches the plan's sync period";
   const explain = "scenario.syncPeriodMin";
   return [setting(context, {component, name, value: `${syncPeriodMin}m`, why, source: "headroom", explain})];
 }
 
-/** The longest sync period that a manager starts with, where the scenario has a longer one. */
-export function syncLimit({component, version}: ShippedManager, {plan, tables}: ConfigContext) {
+interface SyncPeriodCap {
+  minutes: number;
+  reason: string;
+  source: string;
+}
+
+/** Returns the longest sync period that a controller accepts, or `undefined` if the planned period is within it. */
+export function syncLimit(
+  {component, version}: ShippedManager,
+  {plan, tables}: ConfigContext
+): SyncPeriodCap | undefined {
   const {syncPeriodMin} = plan.scenario;
   const row = rangesOf({component, name: "--sync-period", version}, tables).find(({max}) => max !== null);
   if (!row?.max || syncPeriodMin * 60 <= row.max) return undefined;
   return {minutes: row.max / 60, reason: row.why, source: row.source};
 }
 
-/** The flag of managers that have no other for their workers. */
-const ONE_FOR_ALL = "--max-concurrent-reconciles";
+/** Controllers without per-reconciler concurrency flags use this single flag. */
+const SHARED_CONCURRENCY_FLAG = "--max-concurrent-reconciles";
 
-function concurrencySettings(shipped: ShippedManager, context: ConfigContext): ConfigValue[] {
-  const {component, version} = shipped;
+function concurrencySettings(deployment: ShippedManager, context: ConfigContext): ConfigValue[] {
+  const {component, version} = deployment;
   const rows = context.catalog.capiDefaults.filter(
     (row) => row.component === component && row.what === "concurrency" && row.flag !== ""
   );
   const flags = new Map(rows.map((row) => [row.flag, row]));
   return [...flags.values()].flatMap((row) => {
     const flag = flagOf(context.tables, component, row.flag, version);
-    return flag && !isDeprecated(flag, version) ? [concurrencyOf(row, shipped, context)] : [];
+    return flag && !isDeprecated(flag, version) ? [computeConcurrency(row, deployment, context)] : [];
   });
 }
 
-function concurrencyOf(row: CapiDefault, shipped: ShippedManager, context: ConfigContext): ConfigValue {
-  const {component} = shipped;
+function computeConcurrency(row: CapiDefault, deployment: ShippedManager, context: ConfigContext): ConfigValue {
+  const {component} = deployment;
   const name = row.flag;
-  const given = defaultNumber(name, shipped, context);
-  if (factsNamed(component)?.hasOneConcurrency) return soleConcurrency(component, name, given, context);
+  const defaultValue = defaultNumber(name, deployment, context);
+  if (factsNamed(component)?.hasOneConcurrency) return soleConcurrency(component, name, defaultValue, context);
   if (component === "bmo")
-    return setting(context, {component, name, source: row.source, ...hostWorkers(shipped, context)});
-  const needed = enoughToCreate(workersOf(row.reconciler, given, shipped, context), row, context);
-  const scaled = scaledDefault(shipped, name, context);
+    return setting(context, {component, name, source: row.source, ...computeBareMetalWorkers(deployment, context)});
+
+  const needed = raiseToProvisioningConcurrency(
+    computeWorkers(row.reconciler, defaultValue, deployment, context),
+    row,
+    context
+  );
+  const scaled = scaledDefault(deployment, name, context);
   const isScaled = scaled !== undefined && scaled > needed.value;
   const value = isScaled
-    ? {value: scaled, why: atLeast(scaled)}
+    ? {value: scaled, why: explainScaledDefault(scaled)}
     : {value: needed.value, why: needed.why, explain: needed.explain};
   return setting(context, {component, name, source: row.source, ...value});
 }
@@ -107,37 +135,50 @@ interface Workers {
   readonly explain?: string | undefined;
 }
 
-/** What makes machines has a worker for each that the provider creates at once, or the provider waits for workers. */
-function enoughToCreate(needed: Workers, {component, reconciler, flag}: CapiDefault, context: ConfigContext): Workers {
-  const atOnce = createdAtOnce(context);
-  const makesMachines = countedBy(component, reconciler, context) === "machine" || flag === ONE_FOR_ALL;
-  if (!makesMachines || atOnce <= needed.value) return needed;
-  return {value: atOnce, why: `One worker per machine that the provider creates concurrently`};
+/**
+ * Raises a machine reconciler's concurrency to the provider's provisioning concurrency, so that it is not the
+ * bottleneck.
+ */
+function raiseToProvisioningConcurrency(
+  needed: Workers,
+  {component, reconciler, flag}: CapiDefault,
+  context: ConfigContext
+): Workers {
+  const concurrentCreates = countConcurrentCreates(context);
+  const makesMachines = countedBy(component, reconciler, context) === "machine" || flag === SHARED_CONCURRENCY_FLAG;
+  if (!makesMachines || concurrentCreates <= needed.value) return needed;
+  return {value: concurrentCreates, why: `One worker per machine that the provider creates concurrently`};
 }
 
-function workersOf(id: string, given: number, shipped: ShippedManager, context: ConfigContext): Workers {
+function computeWorkers(id: string, defaultValue: number, deployment: ShippedManager, context: ConfigContext): Workers {
   const {id: cluster, reconcilers} = largestDemand(context);
-  const reconciler = reconcilers.find((one) => one.id === id && one.manager === shipped.manager);
-  const rate = reconciler?.perSecond ?? providerRate(id, shipped, context);
+  const reconciler = reconcilers.find((candidate) => candidate.id === id && candidate.manager === deployment.manager);
+  const rate = reconciler?.perSecond ?? providerRate(id, deployment, context);
   if (rate === undefined) {
-    const why = `The default of ${given}. Nothing in the plan requires more`;
-    return {value: given, why};
+    const why = `The default of ${defaultValue}. Nothing in the plan requires more`;
+    return {value: defaultValue, why};
   }
-  const {value, formula, load} = workersAt(rate / instancesOf(shipped, context), given, context);
-  const isPlans = reconciler && isPlansVersion(shipped, context) && value === reconciler.concurrency.likely;
+
+  const {value, formula, load} = computeWorkersForRate(rate / instancesOf(deployment, context), defaultValue, context);
+  const matchesPlan = reconciler && isPlansVersion(deployment, context) && value === reconciler.concurrency.likely;
   const path = `demand.managementClusters.${cluster}.reconcilers.${id}.concurrency.likely`;
-  const why = `Enough workers for ${load}, and at least the default of ${given}. Formula: ${formula}`;
-  return {value, why, explain: isPlans ? path : undefined};
+  const why = `Enough workers for ${load}, and at least the default of ${defaultValue}. Formula: ${formula}`;
+  return {value, why, explain: matchesPlan ? path : undefined};
 }
 
-/** One flag for all reconcilers should not be what keeps the maker of machines from its concurrent creations. */
-function soleConcurrency(component: CapiComponent, name: string, given: number, context: ConfigContext): ConfigValue {
-  const atOnce = createdAtOnce(context);
+/** Sets a controller's only concurrency flag high enough to match the provider's provisioning concurrency. */
+function soleConcurrency(
+  component: CapiComponent,
+  name: string,
+  defaultValue: number,
+  context: ConfigContext
+): ConfigValue {
+  const concurrentCreates = countConcurrentCreates(context);
   return setting(context, {
     component,
     name,
-    value: Math.max(given, atOnce),
-    why: `Covers the ${atOnce} machines that ${factsNamed(component)?.maker?.name ?? "the provider"} creates concurrently, and is at least the default of ${given}`,
+    value: Math.max(defaultValue, concurrentCreates),
+    why: `Covers the ${concurrentCreates} machines that ${factsNamed(component)?.maker?.name ?? "the provider"} creates concurrently, and is at least the default of ${defaultValue}`,
     source: "headroom"
   });
 }
@@ -148,52 +189,54 @@ const defaultNumber = (name: string, {component, version}: ShippedManager, conte
 const QPS = "--kube-api-qps";
 const BURST = "--kube-api-burst";
 
-function rateSettings(shipped: ShippedManager, context: ConfigContext): ConfigValue[] {
-  const {component, version} = shipped;
+function rateSettings(deployment: ShippedManager, context: ConfigContext): ConfigValue[] {
+  const {component, version} = deployment;
   if (!isKnown(context.tables, component, QPS, version)) return [];
-  const rate = rateOf(shipped, context);
-  const times = defaultNumber(BURST, shipped, context);
+  const rate = computeQpsLimit(deployment, context);
+  const defaultBurst = defaultNumber(BURST, deployment, context);
   return [
     setting(context, {component, name: QPS, ...rate, source: "headroom"}),
     setting(context, {
       component,
       name: BURST,
-      value: Math.max(times, 2 * rate.value),
-      why: `Twice the QPS limit of ${rate.value}, and at least the default of ${times}`,
+      value: Math.max(defaultBurst, 2 * rate.value),
+      why: `Twice the QPS limit of ${rate.value}, and at least the default of ${defaultBurst}`,
       source: "headroom"
     })
   ];
 }
 
-function rateOf(shipped: ShippedManager, context: ConfigContext) {
+function computeQpsLimit(deployment: ShippedManager, context: ConfigContext) {
   const {id: cluster, controllers} = largestDemand(context);
-  const controller = controllers.find(({id}) => id === shipped.manager);
-  const calls = likelyCalls(shipped, context);
+  const controller = controllers.find(({id}) => id === deployment.manager);
+  const calls = likelyCalls(deployment, context);
   const share = evaluateAsNumbers(() => ruleValue(context.catalog, "qps-used"));
-  const given = defaultNumber(QPS, shipped, context);
-  const needed = qpsFor.apply(given, calls, share);
-  const scaled = scaledDefault(shipped, QPS, context);
+
+  const defaultValue = defaultNumber(QPS, deployment, context);
+  const needed = qpsFor.apply(defaultValue, calls, share);
+  const scaled = scaledDefault(deployment, QPS, context);
   const value = Math.max(needed, scaled ?? 0);
-  const formula = qpsFor.write(String(given), sixDigits(calls), String(share));
-  const why = `Enough for ${formatShort(calls)} requests/s at ${share}% utilization, and at least the default of ${given}. Formula: ${formula}`;
-  const isPlans = isPlansVersion(shipped, context) && value === controller?.tunedQps;
+
+  const formula = qpsFor.write(String(defaultValue), sixDigits(calls), String(share));
+  const why = `Enough for ${formatShort(calls)} requests/s at ${share}% utilization, and at least the default of ${defaultValue}. Formula: ${formula}`;
+  const matchesPlan = isPlansVersion(deployment, context) && value === controller?.tunedQps;
   return {
     value,
-    why: scaled !== undefined && scaled > needed ? atLeast(scaled) : why,
-    explain: isPlans ? `demand.managementClusters.${cluster}.controllers.${shipped.manager}.tunedQps` : undefined
+    why: scaled !== undefined && scaled > needed ? explainScaledDefault(scaled) : why,
+    explain: matchesPlan ? `demand.managementClusters.${cluster}.controllers.${deployment.manager}.tunedQps` : undefined
   };
 }
 
 /** Returns the reason for a value that comes from the scale-tested default of a newer version. */
-const atLeast = (scaled: number) =>
+const explainScaledDefault = (scaled: number) =>
   `Newer versions raised the default to ${scaled} after scale testing. The plan uses that value in the Medium scale tier and above`;
 
-function workersAt(rate: number, given: number, context: ConfigContext) {
+function computeWorkersForRate(rate: number, defaultValue: number, context: ConfigContext) {
   const seconds = constantRowOf("seconds-per-reconcile", context.catalog).likely;
   const busy = evaluateAsNumbers(() => ruleValue(context.catalog, "workers-busy"));
   return {
-    value: workersFor.apply(given, rate, seconds, busy),
-    formula: workersFor.write(String(given), sixDigits(rate), String(seconds), String(busy)),
+    value: workersFor.apply(defaultValue, rate, seconds, busy),
+    formula: workersFor.write(String(defaultValue), sixDigits(rate), String(seconds), String(busy)),
     load: `${formatShort(rate)} reconciles/s of ${seconds} s each at ${busy}% utilization`
   };
 }
@@ -207,86 +250,106 @@ function providerRate(id: string, {component}: ShippedManager, context: ConfigCo
 const countedBy = (component: CapiComponent, id: string, {tables}: ConfigContext) =>
   tables.providerReconcilers.find((row) => row.component === component && row.reconciler === id)?.counts;
 
-/** The default follows the CPUs of the node. More workers than Ironic's limit of hosts would start too many. */
-function hostWorkers(shipped: ShippedManager, context: ConfigContext) {
-  // it looks at one host for each machine, whatever the sync period
+/**
+ * Returns the Bare Metal Operator's concurrency, where 0 selects a default based on the node's CPU count. It stays
+ * below Ironic's provisioning limit, because more workers could start too many hosts.
+ */
+function computeBareMetalWorkers(deployment: ShippedManager, context: ConfigContext) {
+  // The operator polls one host per machine, regardless of the sync period.
   const perSecond = largestDemand(context).machines / configRule(context, "bmo-poll-seconds");
-  const {value, load} = workersAt(perSecond / instancesOf(shipped, context), 0, context);
-  const [fewest, most] = [configRule(context, "bmo-fewest-workers"), configRule(context, "bmo-default-workers")];
-  if (value <= fewest) {
-    const why = `0 selects the default of at least ${fewest} workers. The plan requires only ${value}`;
+  const {value, load} = computeWorkersForRate(perSecond / instancesOf(deployment, context), 0, context);
+  const minDefaultWorkers = configRule(context, "bmo-fewest-workers");
+  const maxDefaultWorkers = configRule(context, "bmo-default-workers");
+  if (value <= minDefaultWorkers) {
+    const why = `0 selects the default of at least ${minDefaultWorkers} workers. The plan requires only ${value}`;
     return {value: 0, why};
   }
-  const limit = hostsAtOnce(context) - 1;
-  const why = `The default (0) selects up to ${most} workers based on CPU count. The plan needs ${value} for ${load}. It sets at least ${most}, but stays below Ironic's limit of ${limit + 1} concurrent provisions`;
-  return {value: Math.min(limit, Math.max(most, value)), why};
+
+  const limit = countConcurrentHosts(context) - 1;
+  const why = `The default (0) selects up to ${maxDefaultWorkers} workers based on CPU count. The plan needs ${value} for ${load}. It sets at least ${maxDefaultWorkers}, but stays below Ironic's limit of ${limit + 1} concurrent provisions`;
+  return {value: Math.min(limit, Math.max(maxDefaultWorkers, value)), why};
 }
 
-/** The Bare Metal Operator writes only about hosts that are being made or cleaned; about others it asks Ironic. */
-export function likelyCalls(shipped: ShippedManager, context: ConfigContext): number {
-  const controller = largestDemand(context).controllers.find(({id}) => id === shipped.manager);
+/**
+ * Returns the likely API requests per second of one controller instance. The Bare Metal Operator calls the API server
+ * only for hosts that it is provisioning or cleaning, and polls Ironic for the others.
+ */
+export function likelyCalls(deployment: ShippedManager, context: ConfigContext): number {
+  const controller = largestDemand(context).controllers.find(({id}) => id === deployment.manager);
   const calls =
-    shipped.component === "bmo"
-      ? (hostsAtOnce(context) / configRule(context, "bmo-busy-seconds")) *
+    deployment.component === "bmo"
+      ? (countConcurrentHosts(context) / configRule(context, "bmo-busy-seconds")) *
         constantRowOf("calls-per-reconcile", context.catalog).likely
       : (controller?.callsPerSecond.likely ?? 0);
-  return calls / instancesOf(shipped, context);
+  return calls / instancesOf(deployment, context);
 }
 
 const LIMIT = "PROVISIONING_LIMIT";
 
-/** Hosts that the Bare Metal Operator has Ironic make or clean at once: the default, or as many as the plan counts on. */
-function hostsAtOnce(context: ConfigContext): number {
-  const given = Number(defaultOf(context, "bmo", LIMIT, context.versions.bmo ?? ""));
-  return Math.max(given, createdAtOnce(context));
+/**
+ * Returns how many hosts Ironic provisions or cleans concurrently: the default or the planned number, whichever is
+ * higher.
+ */
+function countConcurrentHosts(context: ConfigContext): number {
+  const defaultValue = Number(defaultOf(context, "bmo", LIMIT, context.versions.bmo ?? ""));
+  return Math.max(defaultValue, countConcurrentCreates(context));
 }
 
-function createdAtOnce({plan, catalog}: Pick<ConfigContext, "plan" | "catalog">): number {
+function countConcurrentCreates({plan, catalog}: Pick<ConfigContext, "plan" | "catalog">): number {
   return evaluateAsNumbers(() => paceOf({scenario: plan.scenario, catalog}).atOnce);
 }
 
-/** Environment variables of a manager; only the Bare Metal Operator has one that scales it and no flag for it. */
+/** Returns a controller's environment variables. Only the Bare Metal Operator has a scaling setting without a flag. */
 function environmentSettings({component}: ShippedManager, context: ConfigContext): ConfigValue[] {
   if (component !== "bmo") return [];
-  const why = `The number of machines that the plan provisions concurrently (${createdAtOnce(context)}), and at least the default. Ironic must keep up, so check its response times before you raise this limit`;
-  return [setting(context, {component, name: LIMIT, value: hostsAtOnce(context), why, source: "bmo"})];
+  const why = `The number of machines that the plan provisions concurrently (${countConcurrentCreates(context)}), and at least the default. Ironic must keep up, so check its response times before you raise this limit`;
+  return [setting(context, {component, name: LIMIT, value: countConcurrentHosts(context), why, source: "bmo"})];
 }
 
-export type TunedManager = ReturnType<typeof tunedManagers>[number];
+/** A Cluster API controller with the flags, environment variables and resources that the plan calls for. */
+export interface TunedManager extends ShippedManager {
+  settings: ConfigValue[];
+  environment: ConfigValue[];
+  resources: ConfigValue[];
+}
 
-export function tunedManagers(context: ConfigContext) {
-  return shippedManagers(context).map((shipped) => ({
-    ...shipped,
-    settings: [leaderSettings, rateSettings, concurrencySettings, cacheSettings, syncSettings].flatMap((make) =>
-      make(shipped, context)
+/** Returns each Cluster API controller with its planned flags, environment variables and resources. */
+export function tunedManagers(context: ConfigContext): TunedManager[] {
+  return shippedManagers(context).map((deployment) => ({
+    ...deployment,
+    settings: [leaderSettings, rateSettings, concurrencySettings, cacheSettings, syncSettings].flatMap(
+      (computeSettings) => computeSettings(deployment, context)
     ),
-    environment: environmentSettings(shipped, context),
-    resources: resourceSettings(shipped, context)
+    environment: environmentSettings(deployment, context),
+    resources: resourceSettings(deployment, context)
   }));
 }
 
-export function missingFlags(shipped: ShippedManager, context: ConfigContext): string[] {
-  const {component, version, row} = shipped;
+/** Returns a Markdown list item for each tuning flag that this version of the controller lacks. */
+export function missingFlags(deployment: ShippedManager, context: ConfigContext): string[] {
+  const {component, version, row} = deployment;
   const has = (name: string) => isKnown(context.tables, component, name, version);
-  const takesNone = (what: string, instead: string) =>
+  const describeMissing = (what: string, instead: string) =>
     `- ${row.deployment} ${version} has no flag for ${what}: ${instead}.`;
   return [
-    ...(has("--kube-api-qps") ? [] : [takesNone("the API rate limit", missingRate(shipped, context))]),
-    ...(has("--sync-period") ? [] : [takesNone("the sync period", periodOf(shipped, context))]),
+    ...(has("--kube-api-qps")
+      ? []
+      : [describeMissing("the API rate limit", describeFixedRateLimit(deployment, context))]),
+    ...(has("--sync-period") ? [] : [describeMissing("the sync period", describeFixedSyncPeriod(deployment, context))]),
     ...(component === "bmo" && !has("--controller-concurrency")
-      ? [takesNone("concurrency", "use the BMO_CONCURRENCY environment variable")]
+      ? [describeMissing("concurrency", "use the BMO_CONCURRENCY environment variable")]
       : [])
   ];
 }
 
-function missingRate({component, version}: ShippedManager, {catalog}: ConfigContext): string {
+function describeFixedRateLimit({component, version}: ShippedManager, {catalog}: ConfigContext): string {
   const rate = capiDefault(catalog, component, "qps", version);
   return rate == null
     ? "its requests are throttled only by API Priority and Fairness"
     : `the limit is fixed at ${rate} QPS`;
 }
 
-function periodOf({component, version}: ShippedManager, context: ConfigContext): string {
+function describeFixedSyncPeriod({component, version}: ShippedManager, context: ConfigContext): string {
   if (component === "bmo") return `it polls each host every ${configRule(context, "bmo-poll-seconds")} seconds`;
   const minutes = capiDefault(context.catalog, component, "sync-period-min", version);
   return minutes == null ? "the controller-runtime default applies" : `the period is fixed at ${minutes} minutes`;
@@ -294,18 +357,18 @@ function periodOf({component, version}: ShippedManager, context: ConfigContext):
 
 type Tuned = Pick<ShippedManager, "row" | "component"> & {readonly settings: readonly ConfigValue[]};
 
-const kinds = [
+const resourceKinds = [
   {
     key: "cpu",
     unit: "m",
     figure: "cores",
-    /** What a node has of it. */
+    /** The field of a BOM line that gives a node's capacity for this resource. */
     size: "vcpu",
-    /** From the plan's unit to the manifest's. */
+    /** The factor that converts the plan's unit to the manifest's unit. */
     times: 1_000,
     floor: "manager-cpu-floor",
     step: "manager-cpu-step",
-    /** The limit of which the high demand may be that share. */
+    /** The id of the utilization limit that the high demand estimate must stay within. */
     share: "controller-cpu"
   },
   {
@@ -319,94 +382,124 @@ const kinds = [
     share: "controller-memory"
   }
 ] as const;
-type Kind = (typeof kinds)[number];
+type ResourceKind = (typeof resourceKinds)[number];
 
-/** Requests by the likely demand of one instance, limits by the high one, as far as its node goes. */
+/**
+ * Returns the requests and limits of one controller instance. Requests cover the likely demand, and limits cover the
+ * high estimate up to the node's capacity.
+ */
 export function resourceSettings(
-  shipped: ShippedManager,
+  deployment: ShippedManager,
   context: ConfigContext,
-  instances = instancesOf(shipped, context)
+  instances = instancesOf(deployment, context)
 ): ConfigValue[] {
-  return kinds.flatMap((kind) => settingsOf(kind, shipped, context, instances));
+  return resourceKinds.flatMap((kind) => computeResourceSettings(kind, deployment, context, instances));
 }
 
-export function resourcesOf(values: readonly ConfigValue[]) {
-  const at = (end: string) => String(values.find(({name}) => name.endsWith(end))?.value);
+interface ContainerResources {
+  requests: {cpu: string; memory: string};
+  limits: {memory: string};
+}
+
+/** Converts resource settings to the `resources` field of a container. */
+export function resourcesOf(values: readonly ConfigValue[]): ContainerResources {
+  const findValue = (end: string) => String(values.find(({name}) => name.endsWith(end))?.value);
   return {
-    requests: {cpu: at("requests.cpu"), memory: at("requests.memory")},
-    limits: {memory: at("limits.memory")}
+    requests: {cpu: findValue("requests.cpu"), memory: findValue("requests.memory")},
+    limits: {memory: findValue("limits.memory")}
   };
 }
 
-function settingsOf(kind: Kind, shipped: ShippedManager, context: ConfigContext, instances: number): ConfigValue[] {
-  const {manager, component, row} = shipped;
+function computeResourceSettings(
+  kind: ResourceKind,
+  deployment: ShippedManager,
+  context: ConfigContext,
+  instances: number
+): ConfigValue[] {
+  const {manager, component, row} = deployment;
   const {key, unit, figure} = kind;
-  const {request, limit, whyRequest, whyLimit, isWholeNode} = amountsOf(kind, manager, context, instances);
+  const {request, limit, whyRequest, whyLimit, isWholeNode} = computeRequestAndLimit(kind, manager, context, instances);
   const path = `demand.managementClusters.${largestDemand(context).id}.controllers`;
   const share = instances > 1 ? ` per shard (${instances} shards)` : "";
-  const make = (end: "requests" | "limits", amount: number, why: string, level: Level) => {
-    const from = demandOf(manager, figure, level, context);
-    const ofNode = isWholeNode && end === "limits" ? ". Capped at the node's capacity" : "";
+
+  const createSetting = (end: "requests" | "limits", amount: number, why: string, level: Level) => {
+    const from = selectDemand(manager, figure, level, context);
+    const capNote = isWholeNode && end === "limits" ? ". Capped at the node's capacity" : "";
     const basis = end === "requests" ? "Covers the expected load" : "Covers the high load estimate";
     return setting(context, {
       component: "deployment",
       of: row.deployment,
       name: `spec.template.spec.containers.resources.${end}.${key}`,
       value: `${amount}${unit}`,
-      why: `${basis}${share}${ofNode}${lentBy(from?.id, component)}. Formula: ${why}, rounded up to a multiple of ${configRule(context, kind.step)}${unit}`,
+      why: `${basis}${share}${capNote}${explainBorrowedEstimate(from?.id, component)}. Formula: ${why}, rounded up to a multiple of ${configRule(context, kind.step)}${unit}`,
       source: "headroom",
       explain: `${path}.${from?.id}.${figure}.${level}`
     });
   };
-  const requested = make("requests", request, whyRequest, "likely");
-  // A manager that is held back misses its lease and its webhooks; what it takes beyond its request is idle time.
-  return key === "cpu" ? [requested] : [requested, make("limits", limit, whyLimit, "high")];
+
+  const requested = createSetting("requests", request, whyRequest, "likely");
+  // CPU has no limit. A throttled controller misses lease renewals and webhook calls, and bursting only uses idle CPU.
+  return key === "cpu" ? [requested] : [requested, createSetting("limits", limit, whyLimit, "high")];
 }
 
 type Level = "likely" | "high";
 
 /**
- * The manager whose demand counts. That of a provider is scaled from CAPM3, which was measured with one machine a
- * cluster: with more it could outgrow the core manager, which took more of everything at 1,000 clusters. So no more than
- * for that one is kept free; its limit leaves room for the rest. Source: S003, Resource usage at 1,000 clusters.
+ * Returns the demand to size a controller by. An infrastructure controller's likely demand is capped at the core
+ * controller's, which used more of every resource at 1,000 clusters. Without the cap it could be overestimated, because
+ * it is scaled from a CAPM3 test with one machine per cluster. The limit still covers the uncapped high estimate.
+ * Source: S003, Resource usage at 1,000 clusters.
  */
-function demandOf(manager: Manager, figure: Kind["figure"], level: Level, {plan}: Pick<ConfigContext, "plan">) {
+function selectDemand(
+  manager: Manager,
+  figure: ResourceKind["figure"],
+  level: Level,
+  {plan}: Pick<ConfigContext, "plan">
+) {
   const {controllers} = largestDemand({plan});
-  const [own, core] = [manager, "core"].map((wanted) => controllers.find(({id}) => id === wanted));
-  const isMore = own && core && own[figure][level] > core[figure][level];
-  return manager === "infrastructure" && level === "likely" && isMore ? core : own;
+  const [controller, core] = [manager, "core"].map((wanted) => controllers.find(({id}) => id === wanted));
+  const exceedsCore = controller && core && controller[figure][level] > core[figure][level];
+  return manager === "infrastructure" && level === "likely" && exceedsCore ? core : controller;
 }
 
-/** Where the figures of a provider come from that nobody measured. */
-function lentBy(from: Manager | undefined, component: CapiComponent): string {
+/** Returns a sentence to append if a controller's estimate is borrowed from another controller, and otherwise "". */
+function explainBorrowedEstimate(from: Manager | undefined, component: CapiComponent): string {
   if (from === "core" && component !== "core")
     return ". Capped at the value for the core controller, which used more in a test with 1,000 clusters";
   const isMeasured = ["core", "kcp", "cabpk"].includes(component) || factsNamed(component)?.measured === "manager";
   return isMeasured ? "" : ". This controller has no benchmark, so the estimate is scaled from CAPM3 by object count";
 }
 
-/** A request that holds the likely demand of an instance, and a limit of which its high demand is a safe share. */
-function amountsOf(kind: Kind, manager: Manager, context: ConfigContext, instances: number) {
-  const at = (level: Level) =>
-    ((demandOf(manager, kind.figure, level, context)?.[kind.figure][level] ?? 0) * kind.times) / instances;
+/**
+ * Computes a request that covers one instance's likely demand, and a limit that leaves headroom above its high demand.
+ */
+function computeRequestAndLimit(kind: ResourceKind, manager: Manager, context: ConfigContext, instances: number) {
+  const demandAt = (level: Level) =>
+    ((selectDemand(manager, kind.figure, level, context)?.[kind.figure][level] ?? 0) * kind.times) / instances;
   const rule = (id: string) => configRule(context, id);
-  const [floor, step, times] = [rule(kind.floor), rule(kind.step), rule("manager-limit-times")];
+  const floor = rule(kind.floor);
+  const step = rule(kind.step);
+  const multiplier = rule("manager-limit-times");
   const share = limitRowOf(kind.share, context.catalog).value;
-  const upTo = (amount: number) => Math.ceil(amount / step - 1e-9) * step;
-  const request = upTo(Math.max(floor, at("likely")));
-  const most = upTo(Math.max(times * request, at("high") / (share / 100)));
-  const whyMost = `max(${times} × ${request}, ${sixDigits(at("high"))} / ${share}%)`;
+  const roundUp = (amount: number) => Math.ceil(amount / step - 1e-9) * step;
+
+  const request = roundUp(Math.max(floor, demandAt("likely")));
+  const uncappedLimit = roundUp(Math.max(multiplier * request, demandAt("high") / (share / 100)));
+  const whyUncapped = `max(${multiplier} × ${request}, ${sixDigits(demandAt("high"))} / ${share}%)`;
   const node = managerNode(context)[kind.size].plan * kind.times;
   return {
     request,
-    limit: Math.min(most, node),
-    whyRequest: `max(${floor}, ${sixDigits(at("likely"))})`,
-    whyLimit: most > node ? `min(${whyMost}, ${node})` : whyMost,
-    isWholeNode: most > node
+    limit: Math.min(uncappedLimit, node),
+    whyRequest: `max(${floor}, ${sixDigits(demandAt("likely"))})`,
+    whyLimit: uncappedLimit > node ? `min(${whyUncapped}, ${node})` : whyUncapped,
+    isWholeNode: uncappedLimit > node
   };
 }
 
-/** The nodes that the managers of the largest management cluster run on: its control plane where there are no others. */
+/**
+ * Returns the BOM line of the nodes that run the largest management cluster's controllers, which may be its control
+ * plane.
+ */
 function managerNode({plan}: Pick<ConfigContext, "plan">): BillLine {
   const {largestManagementCluster: id} = plan.ladder;
   const lines = plan.bill.filter(({managementCluster}) => managementCluster === id);
@@ -415,14 +508,16 @@ function managerNode({plan}: Pick<ConfigContext, "plan">): BillLine {
   return line;
 }
 
-/** The simulated clusters live in the memory of one process. */
-const alone: readonly string[] = ["capd", "capim"];
+/** These test providers need a single replica, because their simulated clusters exist in one process's memory. */
+const SINGLE_REPLICA_COMPONENTS: readonly string[] = ["capd", "capim"];
 
-/** One where nothing makes them elect a leader. */
+/** Returns 2 if the controller uses leader election and supports a standby replica, and otherwise 1. */
 export function replicasOf({row, component, settings}: Tuned): number {
   const elects = row.elects !== "" || settings.some(({name, value}) => name === "--leader-elect" && value === true);
-  return elects && !alone.includes(component) ? 2 : 1;
+  return elects && !SINGLE_REPLICA_COMPONENTS.includes(component) ? 2 : 1;
 }
 
-export const affinityOf = ({row}: Pick<ShippedManager, "row">, {tables}: Pick<ConfigContext, "tables">) =>
-  objectsOf(tables, "manager-affinity", {podLabel: row.podLabel})[0];
+export const affinityOf = (
+  {row}: Pick<ShippedManager, "row">,
+  {tables}: Pick<ConfigContext, "tables">
+): object | undefined => objectsOf(tables, "manager-affinity", {podLabel: row.podLabel})[0];

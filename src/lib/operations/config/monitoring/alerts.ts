@@ -1,3 +1,5 @@
+// Generates the Prometheus alerting rules, with thresholds derived from the plan.
+
 import {group} from "d3-array";
 import {alertBoundOf, BOUND, configRule} from "../../../catalog/flags.js";
 import type {AlertRow} from "../../../catalog/operations-schemas.js";
@@ -13,52 +15,63 @@ import {type FleetContext, largestDemand, sixDigits} from "../context.js";
 import {manifestFile} from "../yaml.js";
 import {stateMetricsOf} from "./kube-state-metrics.js";
 
+/** Generates the PrometheusRule manifest. `isServed` filters out alerts whose metrics the target Prometheus lacks. */
 export function prometheusRule(context: FleetContext, isServed = (_expr: string) => true): ConfigFile {
   const rules = alertRules(context).filter(({expr}) => isServed(expr));
   const needs = [...new Set(rules.map(({row}) => row.needs).filter(Boolean))].sort();
-  const places = {
+  const params = {
     managementCluster: context.plan.ladder.largestManagementCluster,
     needs: needs.map((text) => lowerFirst(text).replace(/^A /, "a ")).join("; "),
-    groups: [...group(rules, ({row}) => row.group)].map(([name, own]) => ({
+    groups: [...group(rules, ({row}) => row.group)].map(([name, groupRules]) => ({
       name: `headroom-${name}`,
-      rules: own.map(groupRule)
+      rules: groupRules.map(toPrometheusRule)
     }))
   };
-  return manifestFile("monitoring/prometheus-rule.yaml", context, {places, values: rules.map(({value}) => value)});
+  return manifestFile("monitoring/prometheus-rule.yaml", context, {
+    places: params,
+    values: rules.map(({value}) => value)
+  });
 }
 
-function groupRule({row, expr}: AlertRule) {
+function toPrometheusRule({row, expr}: AlertRule) {
   const {alert, severity, summary, action} = row;
   return {alert, expr, for: row.for, labels: {severity}, annotations: {summary, action}};
 }
 
-type AlertRule = ReturnType<typeof ruleOf>;
-
-export function alertRules(context: FleetContext): AlertRule[] {
-  const defined = new Set(stateMetricsOf(context).map(({metric}) => metric));
-  const isThere = ({expr}: AlertRow) => (expr.match(STATE_METRIC) ?? []).every((metric) => defined.has(metric));
-  return context.operations.alerts
-    .filter((row) => isThere(row) && isMetricAvailable(row.expr, context))
-    .map((row) => ruleOf(row, context));
+/** An alert with its final PromQL expression, and its threshold as a setting. */
+interface AlertRule {
+  row: AlertRow;
+  expr: string;
+  value: ConfigValue;
 }
 
-/** Metrics of Cluster API's objects; older versions have no conditions to make some of them of. */
+/** Returns the alerts whose metrics exist for the plan's versions and control plane, with the planned thresholds. */
+export function alertRules(context: FleetContext): AlertRule[] {
+  const defined = new Set(stateMetricsOf(context).map(({metric}) => metric));
+  const hasStateMetrics = ({expr}: AlertRow) => (expr.match(STATE_METRIC) ?? []).every((metric) => defined.has(metric));
+  return context.operations.alerts
+    .filter((row) => hasStateMetrics(row) && isMetricAvailable(row.expr, context))
+    .map((row) => buildAlertRule(row, context));
+}
+
+/** Matches kube-state-metrics series for Cluster API objects. Some depend on conditions that older versions lack. */
 const STATE_METRIC = /\bcapi_(?:cluster|machine)(?!_cache)[a-z]*_[a-z_]*[a-z]/g;
 
-function ruleOf(row: AlertRow, context: FleetContext) {
+function buildAlertRule(row: AlertRow, context: FleetContext): AlertRule {
   const {scenario} = context.plan;
   const expr = excludeForwardedSeries(withWindows(row.expr, scenario, context.catalog), scenario);
-  const inTable = alertBoundOf(row.expr);
-  const found = inTable === undefined ? undefined : thresholds[row.id]?.(context, inTable);
-  const written = {
-    value: inTable ?? "any match",
+  const defaultThreshold = alertBoundOf(row.expr);
+  const planned = defaultThreshold === undefined ? undefined : thresholds[row.id]?.(context, defaultThreshold);
+  const fallback = {
+    value: defaultThreshold ?? "any match",
     why: "The alert uses this threshold for every fleet size",
     source: row.source
   };
+
   return {
     row,
-    expr: found ? withBound(expr, found.value) : expr,
-    value: plannedValue({name: row.alert, component: "prometheus", ...(found ?? written)})
+    expr: planned ? withBound(expr, planned.value) : expr,
+    value: plannedValue({name: row.alert, component: "prometheus", ...(planned ?? fallback)})
   };
 }
 
@@ -68,10 +81,13 @@ interface Threshold extends Pick<ConfigValue, "why" | "source" | "explain"> {
   readonly value: number;
 }
 
-type ThresholdOf = (context: FleetContext, written: number) => Threshold | undefined;
+type ThresholdFunction = (context: FleetContext, defaultThreshold: number) => Threshold | undefined;
 
-/** Bounds that the plan decides, by the id of the alert; the other alerts keep the bound of data/operations. */
-const thresholds: Readonly<Record<string, ThresholdOf>> = {
+/**
+ * Maps alert ids to functions that derive a threshold from the plan. Other alerts keep their threshold from
+ * data/operations.
+ */
+const thresholds: Readonly<Record<string, ThresholdFunction>> = {
   "etcd-size-high": quotaShare,
   "etcd-fsync": inSeconds("fsync-p99"),
   "etcd-commit": inSeconds("backend-commit-p99"),
@@ -81,17 +97,17 @@ const thresholds: Readonly<Record<string, ThresholdOf>> = {
   "cluster-unavailable": clusterAge,
   "creation-rate": largestBatch,
   "objects-per-type": objectsPerType,
-  "series-high": series
+  "series-high": seriesThreshold
 };
 
-function targetOf({plan}: FleetContext, metric: Metric) {
-  const target = plan.targets.find((one) => one.metric === metric);
+function findNumericTarget({plan}: FleetContext, metric: Metric) {
+  const target = plan.targets.find((candidate) => candidate.metric === metric);
   return target && typeof target.value === "number" ? {...target, value: target.value} : undefined;
 }
 
-function inSeconds(metric: Metric): ThresholdOf {
+function inSeconds(metric: Metric): ThresholdFunction {
   return (context) => {
-    const target = targetOf(context, metric);
+    const target = findNumericTarget(context, metric);
     if (!target) return undefined;
     const {role, value, source} = target;
     const why = `The plan's target of ${value} ms, in seconds`;
@@ -100,80 +116,89 @@ function inSeconds(metric: Metric): ThresholdOf {
 }
 
 function quotaShare(context: FleetContext): Threshold | undefined {
-  const [quota, alarm] = [targetOf(context, "quota"), targetOf(context, "quota-alarm")];
+  const quota = findNumericTarget(context, "quota");
+  const alarm = findNumericTarget(context, "quota-alarm");
   if (!quota || !alarm) return undefined;
   const why = `The plan's alert threshold as a fraction of the etcd quota: ${alarm.value} GiB / ${quota.value} GiB`;
   return {value: alarm.value / quota.value, why, source: alarm.source, explain: `targets.${alarm.role}.quota-alarm`};
 }
 
-/** Members that stand apart have a round trip that is no fault. */
-function peerLatency(context: FleetContext, inTable: number): Threshold {
+/** Returns the etcd peer latency threshold in seconds, which allows for the planned round-trip time between members. */
+function peerLatency(context: FleetContext, defaultThreshold: number): Threshold {
   const {rttMs} = context.plan.scenario;
   const times = configRule(context, "peer-rtt-times");
-  const why = `In seconds: ${times} times the ${rttMs} ms RTT between etcd members, and at least ${inTable}`;
-  return {value: Math.max(inTable, (times * rttMs) / 1_000), why, source: "S000", explain: "scenario.rttMs"};
+  const why = `In seconds: ${times} times the ${rttMs} ms RTT between etcd members, and at least ${defaultThreshold}`;
+  return {value: Math.max(defaultThreshold, (times * rttMs) / 1_000), why, source: "S000", explain: "scenario.rttMs"};
 }
 
-/** As many items as are worked on at once are no backlog. */
-function queueDepth(context: FleetContext, inTable: number): Threshold {
+/** Returns the work queue depth threshold. A queue no deeper than the reconcile concurrency is not a backlog. */
+function queueDepth(context: FleetContext, defaultThreshold: number): Threshold {
   const concurrencies = largestDemand(context).reconcilers.map(({concurrency}) => Math.ceil(concurrency.likely));
-  const most = Math.max(...concurrencies);
-  const why = `The highest reconcile concurrency in the plan (${most}), and at least ${inTable}`;
-  return {value: Math.max(inTable, most), why, source: "S001"};
+  const maxConcurrency = Math.max(...concurrencies);
+  const why = `The highest reconcile concurrency in the plan (${maxConcurrency}), and at least ${defaultThreshold}`;
+  return {value: Math.max(defaultThreshold, maxConcurrency), why, source: "S001"};
 }
 
-/** Workers wait for the first machine of their control plane, so that two have to start one after the other. */
+/**
+ * Returns the age at which a machine counts as stuck. It allows two startups, because workers wait for the control
+ * plane.
+ */
 function machineAge(context: FleetContext): Threshold {
   return ageAfter(2, "the first control plane machine, then the workers", context);
 }
 
-/** Machines of a control plane join one by one, and workers beside its second. */
+/**
+ * Returns the age at which a cluster counts as stuck. Control plane machines join one at a time, and workers join with
+ * the second.
+ */
 function clusterAge(context: FleetContext): Threshold {
   const {classes, controlPlaneMachines} = context.plan.scenario;
-  const counts = classes.length ? classes.map((each) => each.controlPlaneMachines) : [controlPlaneMachines];
-  const who = "control plane machines one at a time, with the workers in parallel after the first";
-  return ageAfter(Math.max(2, ...counts), who, context);
+  const counts = classes.length ? classes.map((profile) => profile.controlPlaneMachines) : [controlPlaneMachines];
+  const startupOrder = "control plane machines one at a time, with the workers in parallel after the first";
+  return ageAfter(Math.max(2, ...counts), startupOrder, context);
 }
 
-/** A batch is created once, however many of a cluster's machines start one after the other. */
-function ageAfter(starts: number, who: string, context: FleetContext): Threshold {
+/** Returns the seconds needed to create one batch of machines and then start `starts` machines in sequence. */
+function ageAfter(starts: number, startupOrder: string, context: FleetContext): Threshold {
   const {start, batch, source} = batchTimes(context);
   const minutes = Math.ceil(batch + starts * start);
-  const why = `Equals ${formatCount(minutes, "minutes")}. Allows ${formatShort(batch)} min to create a batch of machines, plus ${starts} consecutive startups of ${start} min each (${who})`;
+  const why = `Equals ${formatCount(minutes, "minutes")}. Allows ${formatShort(batch)} min to create a batch of machines, plus ${starts} consecutive startups of ${start} min each (${startupOrder})`;
   return {value: minutes * 60, why, source};
 }
 
-/** A batch of the rollout is meant. */
-function largestBatch({plan, catalog}: FleetContext, inTable: number): Threshold {
+/** Returns a cluster creation threshold that the largest planned rollout batch does not exceed. */
+function largestBatch({plan, catalog}: FleetContext, defaultThreshold: number): Threshold {
   const sizes = rollout(plan, catalog).batches.phases.filter(({batches}) => batches > 0);
-  const most = Math.max(...sizes.map(({size}) => size));
-  const why = `High enough that the largest rollout batch (${most}) does not trigger the alert, and at least ${inTable}`;
-  return {value: Math.max(inTable, most), why, source: "S001"};
+  const maxBatchSize = Math.max(...sizes.map(({size}) => size));
+  const why = `High enough that the largest rollout batch (${maxBatchSize}) does not trigger the alert, and at least ${defaultThreshold}`;
+  return {value: Math.max(defaultThreshold, maxBatchSize), why, source: "S001"};
 }
 
 function objectsPerType(context: FleetContext): Threshold | undefined {
   const limit = context.plan.limits.find(({id}) => id === "objects-per-type");
-  const isOfTenant = context.catalog.tenants.some(({label}) => label === limit?.of);
-  if (limit?.unit !== "objects" || isOfTenant) return undefined; // the alert counts Cluster API's objects
+  const isTenantResource = context.catalog.tenants.some(({label}) => label === limit?.of);
+  // The alert counts only Cluster API objects.
+  if (limit?.unit !== "objects" || isTenantResource) return undefined;
   const {capacity, demand, source} = limit;
+
   const growth = configRule(context, "alert-growth");
   const isOver = demand >= capacity;
-  const value = isOver ? grown(demand, growth) : capacity;
+  const value = isOver ? scaleUp(demand, growth) : capacity;
   const why = isOver
     ? `The plan is already at or above the limit of ${sixDigits(capacity)}, so the threshold is ${growth} × the planned ${sixDigits(demand)} objects`
     : "The recommended maximum per resource type, or the largest count in a published benchmark";
   return {value, why, source, explain: `limits.objects-per-type.${isOver ? "demand" : "capacity"}`};
 }
 
-/** A whole number above what there is; a billionth is forgiven, so that 1.1 × 756,000 is 831,600. */
-const grown = (count: number, growth: number) => Math.ceil(count * growth - 1e-9);
+/** Multiplies and rounds up, with a tolerance for floating-point error so that 1.1 × 756,000 is 831,600. */
+const scaleUp = (count: number, growth: number) => Math.ceil(count * growth - 1e-9);
 
-function series(context: FleetContext): Threshold {
+function seriesThreshold(context: FleetContext): Threshold {
   const {id, series: demand} = largestDemand(context);
   const growth = configRule(context, "alert-growth");
   const why = `Slightly above the plan's high estimate of the series count. Formula: ceil(${growth} × ${sixDigits(demand.high)})`;
   return {
-    value: grown(demand.high, growth),
+    value: scaleUp(demand.high, growth),
     why,
     source: "headroom",
     explain: `demand.managementClusters.${id}.series.high`

@@ -1,3 +1,5 @@
+// Generates the Grafana dashboard, with panel thresholds derived from the plan's capacity.
+
 import type {Panel} from "../../../catalog/flag-schemas.js";
 import {fileIn} from "../../../catalog/flags.js";
 import {isMetricAvailable} from "../../../plan/plan.js";
@@ -7,34 +9,38 @@ import {type ConfigFile, configFile} from "../config-file.js";
 import {CLUSTER_LABEL, type FleetContext, largestDemand} from "../context.js";
 import {plannedValues, renderObjectTemplate, type TemplateParams} from "../yaml.js";
 
+/** Generates the Grafana dashboard JSON. `isServed` filters out panels whose metrics the target Prometheus lacks. */
 export function dashboardFile(context: FleetContext, isServed = (_expr: string) => true): ConfigFile {
   const {panels, manifests} = context.tables;
   const {about, documents} = fileIn(manifests, "monitoring/dashboard.yaml");
-  const bounds = plannedValues(context, "dashboard", boundPlaces(context));
-  const boundOf = ({id}: Panel) => bounds.find(({name}) => name === id);
+  const thresholds = plannedValues(context, "dashboard", buildThresholdParams(context));
+  const findThreshold = ({id}: Panel) => thresholds.find(({name}) => name === id);
+
   const served = panels.filter((panel) => {
     const expr = panelQuery(panel, context);
     return isServed(expr) && isMetricAvailable(expr, context);
   });
-  const filled = served.map((panel, index) => ({
+  const panelParams = served.map((panel, index) => ({
     ...panel,
     number: index + 1,
     x: (index % 2) * 12,
     y: Math.floor(index / 2) * 8,
     expr: panelQuery(panel, context),
-    bound: boundOf(panel)?.value,
-    line: panel.type === "timeseries" && boundOf(panel)
+    bound: findThreshold(panel)?.value,
+    line: panel.type === "timeseries" && findThreshold(panel)
   }));
+
   return configFile({
     path: "monitoring/dashboard.json",
-    text: `${JSON.stringify(renderObjectTemplate(documents[0], {panels: filled}), null, 2)}\n`,
+    text: `${JSON.stringify(renderObjectTemplate(documents[0], {panels: panelParams}), null, 2)}\n`,
     about,
     values: served.flatMap((panel) =>
-      [boundOf(panel) ?? []].flat().map((one) => ({...one, name: `${panel.title} (red threshold)`}))
+      [findThreshold(panel) ?? []].flat().map((threshold) => ({...threshold, name: `${panel.title} (red threshold)`}))
     )
   });
 }
 
+/** Returns a panel's PromQL query, restricted to the management clusters selected in the dashboard. */
 export function panelQuery({id}: Pick<Panel, "id">, {operations, plan, catalog}: FleetContext): string {
   const row = operations.queries.find((query) => query.id === id);
   if (!row) throw new Error(`operations/queries.yaml: no row ${id}`);
@@ -42,11 +48,16 @@ export function panelQuery({id}: Pick<Panel, "id">, {operations, plan, catalog}:
   return addMatcher(query, `${CLUSTER_LABEL}=~"$cluster"`);
 }
 
-/** Panels turn red beyond what the management clusters carry, at the machines that the plan has for each cluster. */
-function boundPlaces(context: FleetContext): TemplateParams {
-  const {scenario, room, targets} = context.plan;
-  const carried = (count: number) => Math.max(count, Math.floor((room.clusters * count) / scenario.clusters));
-  const [clusters, machines] = [carried(scenario.clusters), carried(scenario.machines)];
+/**
+ * Returns the panel thresholds: the etcd alert size, and the capacity in clusters and machines at the planned cluster
+ * size.
+ */
+function buildThresholdParams(context: FleetContext): TemplateParams {
+  const {scenario, room: capacity, targets} = context.plan;
+  const atCapacity = (count: number) => Math.max(count, Math.floor((capacity.clusters * count) / scenario.clusters));
+  const clusters = atCapacity(scenario.clusters);
+  const machines = atCapacity(scenario.machines);
+
   const alarm = targets.find(({metric, value}) => metric === "quota-alarm" && typeof value === "number");
   const {id, etcdAlarmMB} = largestDemand(context);
   const bytes = alarm ? Number(alarm.value) * 1_073_741_824 : etcdAlarmMB.likely * 1e6;

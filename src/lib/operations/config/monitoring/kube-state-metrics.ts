@@ -1,3 +1,6 @@
+// Generates the kube-state-metrics configuration that exposes Cluster API objects as metrics, and the Helm values that
+// load it.
+
 import {group} from "d3-array";
 import type {StateMetric} from "../../../catalog/flag-schemas.js";
 import {appliesAt} from "../../../catalog/versions.js";
@@ -9,32 +12,39 @@ import {clusterApi} from "../versions.js";
 import {manifestFile, objectsOf, plannedValues, settingsOf, type TemplateParams, toYaml} from "../yaml.js";
 import {memoryPlaces, scrapeTimes} from "./prometheus.js";
 
-/** The 250 MiB that the project advises to start with, in steps of 64. Source: kube-state-metrics, Resource recommendation. */
-const LEAST_MIB = 256;
+/**
+ * The recommended minimum of 250 MiB, rounded up to a multiple of 64. Source: kube-state-metrics, Resource
+ * recommendation.
+ */
+const MIN_MEMORY_MIB = 256;
 
 export function stackValues(context: FleetContext): ConfigFile {
   const flags = settingsOf("kube-state-metrics", context);
-  const {id, stateMetricsMemoryGB} = largestDemand(context); // the file is for every management cluster
-  const places = {
+  // Every management cluster uses this file, so it is sized for the largest.
+  const {id, stateMetricsMemoryGB} = largestDemand(context);
+  const params = {
     ...scrapeTimes(context).places,
-    ...memoryPlaces(stateMetricsMemoryGB, LEAST_MIB),
+    ...memoryPlaces(stateMetricsMemoryGB, MIN_MEMORY_MIB),
     id,
     definitions: flags.map(argumentOf),
     isOpenShift: platformIdOf(context.plan.scenario) === "acm"
   };
-  const values = [...flags, ...plannedValues(context, "state-metrics", places)];
-  return manifestFile("monitoring/stack-values.yaml", context, {places, values});
+  const values = [...flags, ...plannedValues(context, "state-metrics", params)];
+  return manifestFile("monitoring/stack-values.yaml", context, {places: params, values});
 }
 
 export function stateMetricsFiles(context: FleetContext): ConfigFile[] {
   const metrics = stateMetricsOf(context);
   const version = clusterApi(context).version;
-  const resources = [...group(metrics, ({object}) => object).values()].map((own) => resourceOf(own, context));
-  const counted = [...group(metrics, (metric) => metric.group)].map(([apiGroup, own]) => ({
+  const resources = [...group(metrics, ({object}) => object).values()].map((definitions) =>
+    buildResourceParams(definitions, context)
+  );
+  const rbacRules = [...group(metrics, (metric) => metric.group)].map(([apiGroup, definitions]) => ({
     apiGroups: [apiGroup],
-    resources: [...new Set(own.map(({resource}) => resource))],
+    resources: [...new Set(definitions.map(({resource}) => resource))],
     verbs: ["list", "watch"]
   }));
+
   return [
     manifestFile("monitoring/kube-state-metrics-config.yaml", context, {
       places: {
@@ -43,17 +53,18 @@ export function stateMetricsFiles(context: FleetContext): ConfigFile[] {
       },
       values: plannedValues(context, "state-definitions", {...context.versions, version})
     }),
-    manifestFile("monitoring/kube-state-metrics-access.yaml", context, {places: {counted}}),
+    manifestFile("monitoring/kube-state-metrics-access.yaml", context, {places: {counted: rbacRules}}),
     manifestFile("monitoring/kube-state-metrics-monitor.yaml", context, scrapeTimes(context))
   ];
 }
 
-export const stateMetricsOf = ({tables, versions}: Pick<ConfigContext, "tables" | "versions">) =>
+/** Returns the kube-state-metrics definitions that apply to the target Cluster API version. */
+export const stateMetricsOf = ({tables, versions}: Pick<ConfigContext, "tables" | "versions">): StateMetric[] =>
   tables.stateMetrics.filter((row) => appliesAt(row, versions.capi));
 
-function resourceOf(own: readonly StateMetric[], {tables}: FleetContext): TemplateParams {
-  const prefix = `capi_${own[0]?.object.toLowerCase()}`;
-  const metrics = own.flatMap(({metric, help, type, path, labels, states}) => {
+function buildResourceParams(definitions: readonly StateMetric[], {tables}: FleetContext): TemplateParams {
+  const prefix = `capi_${definitions[0]?.object.toLowerCase()}`;
+  const metrics = definitions.flatMap(({metric, help, type, path, labels, states}) => {
     const paths = labels.map((label) => label.split("=")).map(([name, path = ""]) => [name, path.split(".")]);
     return objectsOf(tables, `state-metric/${type}`, {
       name: metric.slice(prefix.length + 1),
@@ -64,5 +75,5 @@ function resourceOf(own: readonly StateMetric[], {tables}: FleetContext): Templa
       labels: paths.length ? Object.fromEntries(paths) : undefined
     });
   });
-  return {...own[0], prefix, metrics};
+  return {...definitions[0], prefix, metrics};
 }

@@ -1,3 +1,6 @@
+// Combines the monitors, alerts, dashboard and related objects into the manifests that every management cluster
+// applies.
+
 import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
 import {type ConfigFile, joinedFile} from "../config-file.js";
 import {type FleetContext, hasOwnEtcd, installerOf, isSmall, sitesOf} from "../context.js";
@@ -9,7 +12,7 @@ import {stackValues, stateMetricsFiles} from "./kube-state-metrics.js";
 import {componentMonitors, monitorFiles, prometheusFiles} from "./prometheus.js";
 import {sidecarFile} from "./thanos.js";
 
-/** The label of objects that are left out where somebody else's Prometheus runs. */
+/** This label marks the objects that are skipped if the cluster already runs its own Prometheus. */
 export const OWN_PROMETHEUS = "headroom/own-prometheus";
 
 const forAnyPrometheus = (context: FleetContext, isServed?: (expr: string) => boolean) => [
@@ -18,41 +21,52 @@ const forAnyPrometheus = (context: FleetContext, isServed?: (expr: string) => bo
   ...monitorFiles(context)
 ];
 
-const forOwnPrometheus = (context: FleetContext) => [
+const forBundledPrometheus = (context: FleetContext) => [
   componentMonitors(context),
   manifestFile("monitoring/prometheus-access.yaml", context),
   ...stateMetricsFiles(context),
   manifestFile("monitoring/alertmanager.yaml", context)
 ];
 
-/** A plan that fills no limit to the half has nothing to win from a priority in its API server. */
+/** Returns whether any limit is more than half used. Below that, API Priority and Fairness tuning has no benefit. */
 const isBusy = ({plan}: FleetContext) => plan.limits.some(({demand, capacity}) => demand > capacity / 2);
 
-/** Grafana reads it from a ConfigMap, where nobody edits it. */
-const onePanelALine = (json: string) => `${JSON.stringify(JSON.parse(json)).replaceAll('{"id":', '\n{"id":')}\n`;
+/** Compacts the dashboard JSON to one panel per line, since it goes into a ConfigMap that nobody edits by hand. */
+const compactDashboard = (json: string) => `${JSON.stringify(JSON.parse(json)).replaceAll('{"id":', '\n{"id":')}\n`;
 
-/** What every management cluster gets, in one file; for the Prometheus of an installer no more than it can answer. */
+/**
+ * Generates the single manifest that every management cluster applies. If a platform installer provides Prometheus, it
+ * includes only the alerts and panels that this Prometheus has metrics for.
+ */
 export function managementObjects(context: FleetContext): ConfigFile {
   const installer = installerOf(context);
   const isServed = (expr: string) => !installer || !new RegExp(installer.unread).test(expr);
   const alerts = context.operations.alerts.filter(({ofLargeFleets}) => !ofLargeFleets || !isSmall(context));
-  const own = {...context, operations: {...context.operations, alerts}, ...(installer && {labels: installer.labels})};
+  const alertContext = {
+    ...context,
+    operations: {...context.operations, alerts},
+    ...(installer && {labels: installer.labels})
+  };
   const {text: dashboard, values} = dashboardFile(context, isServed);
-  const places = {...context.versions, isExternal: hasOwnEtcd(context) && !installer};
+  const params = {...context.versions, isExternal: hasOwnEtcd(context) && !installer};
   const about =
     "Alerts, monitors and the dashboard for every management cluster. If the plan requires them, this file also contains the daily etcd snapshot job and API Priority and Fairness settings for Cluster API.";
+
   return joinedFile("management/objects.yaml", about, [
-    ...forAnyPrometheus(own, isServed),
-    ...(installer ? [] : forOwnPrometheus({...context, labels: {[OWN_PROMETHEUS]: "true"}})),
-    manifestFile("monitoring/dashboard-map.yaml", context, {places: {dashboard: onePanelALine(dashboard)}, values}),
+    ...forAnyPrometheus(alertContext, isServed),
+    ...(installer ? [] : forBundledPrometheus({...context, labels: {[OWN_PROMETHEUS]: "true"}})),
+    manifestFile("monitoring/dashboard-map.yaml", context, {places: {dashboard: compactDashboard(dashboard)}, values}),
     ...(context.plan.scenario.managedControlPlane
       ? []
-      : [manifestFile("backup/etcd-snapshot.yaml", context, {places})]),
+      : [manifestFile("backup/etcd-snapshot.yaml", context, {places: params})]),
     ...(isBusy(context) ? [apfFile(context)] : [])
   ]);
 }
 
-/** Values of the chart, who is told of alerts, and the Prometheus of each management cluster with what its sidecars need. */
+/**
+ * Generates the monitoring Helm values, the alert routing, and each management cluster's Prometheus with its Thanos
+ * Services.
+ */
 export function stackFiles(context: FleetContext): ConfigFile[] {
   const sidecars = usesThanos(context.plan) ? sitesOf(context.plan).map((site) => sidecarFile(site, context)) : [];
   return [
@@ -64,9 +78,12 @@ export function stackFiles(context: FleetContext): ConfigFile[] {
   ];
 }
 
-const objectFiles = (context: FleetContext) => [...forAnyPrometheus(context), ...forOwnPrometheus(context)];
+const objectFiles = (context: FleetContext) => [...forAnyPrometheus(context), ...forBundledPrometheus(context)];
 
-export const monitoringFiles = (context: FleetContext) => [...objectFiles(context), dashboardFile(context)];
+export const monitoringFiles = (context: FleetContext): ConfigFile[] => [
+  ...objectFiles(context),
+  dashboardFile(context)
+];
 
 export function monitoringTree(context: FleetContext): ConfigFile {
   const resources = objectFiles(context).map(({path}) => path.slice(path.indexOf("/") + 1));

@@ -1,3 +1,6 @@
+// Generates each management cluster's Prometheus, its scrape configuration, and the remote write path for workload
+// cluster metrics.
+
 import {range} from "d3-array";
 import type {Estimate} from "../../../engine/estimates.js";
 import {evaluateAsNumbers} from "../../../engine/value.js";
@@ -6,8 +9,8 @@ import {allManaged} from "../../../plan/plan.js";
 import {createSizingContext} from "../../../sizing/base/context.js";
 import type {Demand} from "../../../sizing/demand/demand.js";
 import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
-import {prometheusShardCount as plannedParts, prometheusVolume} from "../../../sizing/nodes/node-sizes.js";
-import {type ConfigFile, plannedValue} from "../config-file.js";
+import {prometheusShardCount, prometheusVolume} from "../../../sizing/nodes/node-sizes.js";
+import {type ConfigFile, type ConfigValue, plannedValue} from "../config-file.js";
 import {
   clusterNamespaces,
   ETCD_METRICS,
@@ -26,156 +29,194 @@ import {type ShippedManager, shippedManagers} from "../providers.js";
 import {etcdTargetsVariable} from "../user-values/address-names.js";
 import {manifestFile, manifestText, plannedValues} from "../yaml.js";
 
-/** Into how many parts Prometheus is split, the same in every management cluster, as the door for metrics is. */
+/**
+ * Returns the number of Prometheus shards. All management clusters use the same number, because they share one remote
+ * write proxy configuration.
+ */
 export function prometheusParts(context: Pick<FleetContext, "plan" | "catalog">): number {
   const {plan, catalog} = context;
-  const isOnOwnNodes = plan.bill.some(({role}) => role === "observability");
+  const hasDedicatedNodes = plan.bill.some(({role}) => role === "observability");
   return evaluateAsNumbers(() =>
-    plannedParts(largestDemand(context), isOnOwnNodes, createSizingContext(plan.scenario, catalog))
+    prometheusShardCount(largestDemand(context), hasDedicatedNodes, createSizingContext(plan.scenario, catalog))
   );
 }
 
-/** What the names of its pods end in: 0 and 1, then shard-1-0. Source: Prometheus operator, prometheusNameByShard. */
+/**
+ * Returns the suffixes of the Prometheus pod names, such as 0, 1 and shard-1-0. Source: Prometheus Operator,
+ * prometheusNameByShard.
+ */
 export function prometheusPods(context: Pick<FleetContext, "plan" | "catalog">): string[] {
   const replicas = range(ruleRow(context.catalog, "prometheus-replicas").value);
-  return range(prometheusParts(context)).flatMap((part) =>
-    replicas.map((replica) => (part ? `shard-${part}-${replica}` : String(replica)))
+  return range(prometheusParts(context)).flatMap((shard) =>
+    replicas.map((replica) => (shard ? `shard-${shard}-${replica}` : String(replica)))
   );
 }
 
-/** What the operator takes by default. */
+/** The Prometheus Operator's default scrape timeout is 10 seconds. */
 const TIMEOUT_SECONDS = 10;
 
-const intervalOf = ({plan}: FleetContext) => `${Math.round(plan.scenario.scrapeSeconds)}s`;
+const formatInterval = ({plan}: FleetContext) => `${Math.round(plan.scenario.scrapeSeconds)}s`;
 
-/** How often, and for how long at the most: a timeout above the interval is refused by the operator. */
-export function scrapeTimes(context: FleetContext) {
-  const interval = intervalOf(context);
-  const places = {interval, timeout: `${Math.min(TIMEOUT_SECONDS, Number.parseInt(interval, 10))}s`};
-  return {places, values: plannedValues(context, "monitor", places)};
+interface ScrapeTiming {
+  places: {interval: string; timeout: string};
+  values: ConfigValue[];
 }
 
-/** Monitors of the managers: by a token where they ask for one, and by their Service where they ship one. */
+/** Returns the scrape interval and timeout. The timeout never exceeds the interval, which the operator would reject. */
+export function scrapeTimes(context: FleetContext): ScrapeTiming {
+  const interval = formatInterval(context);
+  const params = {interval, timeout: `${Math.min(TIMEOUT_SECONDS, Number.parseInt(interval, 10))}s`};
+  return {places: params, values: plannedValues(context, "monitor", params)};
+}
+
+/**
+ * Generates the PodMonitors and ServiceMonitors for the Cluster API controllers, and the token for secured endpoints.
+ */
 export function monitorFiles(context: FleetContext): ConfigFile[] {
-  const {places, values} = scrapeTimes(context);
+  const {places: params, values} = scrapeTimes(context);
   const managers = shippedManagers(context);
   const byPod = managers.filter(({row}) => row.metricsBy === "pod");
   const secured = byPod.filter(({row}) => row.metricsAuth !== "none");
-  const all = {
-    ...places,
-    namespaces: namespacesOf(secured, context),
+  const securedParams = {
+    ...params,
+    namespaces: listNamespaces(secured, context),
     labels: [...new Set(secured.map(({row}) => row.podLabel))],
     port: secured[0]?.row.metricsPort
   };
-  const monitorOf = (manager: ShippedManager, name: "open-pod-monitor" | "service-monitor", path: string) => {
+
+  const generateMonitor = (manager: ShippedManager, name: "open-pod-monitor" | "service-monitor", path: string) => {
     const {deployment, podLabel: label, metricsPort: port} = manager.row;
-    const own = {...places, deployment, label, port, namespaces: namespacesOf([manager], context)};
-    return manifestFile(`monitoring/${name}.yaml`, context, {path: `monitoring/${path}.yaml`, places: own, values});
+    const monitorParams = {...params, deployment, label, port, namespaces: listNamespaces([manager], context)};
+    return manifestFile(`monitoring/${name}.yaml`, context, {
+      path: `monitoring/${path}.yaml`,
+      places: monitorParams,
+      values
+    });
   };
+
   return [
     manifestFile("monitoring/token.yaml", context),
-    ...(secured.length ? [manifestFile("monitoring/pod-monitor.yaml", context, {places: all, values})] : []),
+    ...(secured.length ? [manifestFile("monitoring/pod-monitor.yaml", context, {places: securedParams, values})] : []),
     ...byPod
       .filter(({row}) => row.metricsAuth === "none")
-      .map((manager) => monitorOf(manager, "open-pod-monitor", `${manager.component}-pod-monitor`)),
+      .map((manager) => generateMonitor(manager, "open-pod-monitor", `${manager.component}-pod-monitor`)),
     ...managers
       .filter(({row}) => row.metricsBy === "service")
-      .map((manager) => monitorOf(manager, "service-monitor", "service-monitor"))
+      .map((manager) => generateMonitor(manager, "service-monitor", "service-monitor"))
   ];
 }
 
-function namespacesOf(managers: readonly ShippedManager[], context: FleetContext): string[] {
-  const ofShards = managers.some(({row}) => row.shardable) ? shardNumbers(context).map(managerNamespace) : [];
-  return [...new Set([...managers.map(({row}) => row.namespace), ...ofShards])];
+function listNamespaces(managers: readonly ShippedManager[], context: FleetContext): string[] {
+  const shardNamespaces = managers.some(({row}) => row.shardable) ? shardNumbers(context).map(managerNamespace) : [];
+  return [...new Set([...managers.map(({row}) => row.namespace), ...shardNamespaces])];
 }
 
 export function componentMonitors(context: FleetContext): ConfigFile {
   const managed = context.plan.scenario.managedControlPlane;
   const externalEtcd = hasOwnEtcd(context);
   const etcd = externalEtcd ? "external" : "stacked";
-  const own = {managed, ownControlPlane: !managed, externalEtcd, stackedEtcd: !managed && !externalEtcd, etcd};
-  return manifestFile("monitoring/component-monitors.yaml", context, {places: own});
+  const monitorParams = {
+    managed,
+    ownControlPlane: !managed,
+    externalEtcd,
+    stackedEtcd: !managed && !externalEtcd,
+    etcd
+  };
+  return manifestFile("monitoring/component-monitors.yaml", context, {places: monitorParams});
 }
 
-/** Where the Prometheus of each management cluster reads the metrics of an etcd outside of it: by the addresses of its members. */
+/** Generates each management cluster's scrape configuration for external etcd, which lists the members by address. */
 export function etcdMetricsFiles(context: FleetContext): ConfigFile[] {
   if (!hasOwnEtcd(context)) return [];
-  const {places, values} = scrapeTimes(context);
+  const {places: params, values} = scrapeTimes(context);
   return sitesOf(context.plan).map(({id, path}) => {
     const targetsVariable = etcdTargetsVariable(id);
     const placeholders = memberHosts(context, id).map((host) => `${host}:${ETCD_METRICS_PORT}`);
     const members = context.addresses?.get(targetsVariable) ?? placeholders;
     return manifestFile("monitoring/etcd-metrics.yaml", context, {
       path: `${path}/${ETCD_METRICS}`,
-      places: {...places, id, members, targetsVariable},
+      places: {...params, id, members, targetsVariable},
       values
     });
   });
 }
 
-/** Samples older than that are none to a query: with longer intervals a late scrape would leave a hole. Prometheus' default. */
+/**
+ * Queries ignore samples older than Prometheus's default lookback, so long scrape intervals need a longer one to avoid
+ * gaps.
+ */
 const LOOKBACK_SECONDS = 300;
 
 export function prometheusFiles(context: FleetContext): ConfigFile[] {
   return sitesOf(context.plan).flatMap((site, index) => {
-    const whole = allManaged(context.plan)[index];
-    if (!whole) return [];
-    const demand = partOf(whole, prometheusParts(context));
-    const places = placesOf(site, demand, context);
-    const values = plannedValues(context, "prometheus", places);
-    return manifestFile("monitoring/prometheus.yaml", context, {path: `${site.path}/prometheus.yaml`, places, values});
+    const totalDemand = allManaged(context.plan)[index];
+    if (!totalDemand) return [];
+    const demand = computeShardDemand(totalDemand, prometheusParts(context));
+    const params = buildPrometheusParams(site, demand, context);
+    const values = plannedValues(context, "prometheus", params);
+    return manifestFile("monitoring/prometheus.yaml", context, {
+      path: `${site.path}/prometheus.yaml`,
+      places: params,
+      values
+    });
   });
 }
 
-function placesOf({id, regionSlug: region}: Site, demand: Demand, context: FleetContext) {
+function buildPrometheusParams({id, regionSlug: region}: Site, demand: Demand, context: FleetContext) {
   const {scrapeSeconds, centraliseMetrics} = context.plan.scenario;
-  const parts = prometheusParts(context);
-  const isBeyond = 2 * scrapeSeconds > LOOKBACK_SECONDS;
+  const shardCount = prometheusParts(context);
+  const exceedsLookback = 2 * scrapeSeconds > LOOKBACK_SECONDS;
   return {
     id,
     region,
     replicas: ruleRow(context.catalog, "prometheus-replicas").value,
-    parts: parts > 1 ? parts : undefined,
+    parts: shardCount > 1 ? shardCount : undefined,
     ownNodes: context.plan.bill.some(({role}) => role === "observability"),
-    interval: intervalOf(context),
-    lookback: isBeyond ? `${Math.ceil(2 * scrapeSeconds)}s` : undefined,
+    interval: formatInterval(context),
+    lookback: exceedsLookback ? `${Math.ceil(2 * scrapeSeconds)}s` : undefined,
     retention: `${Math.ceil(context.plan.scenario.prometheusRetentionDays)}d`,
     receives: centraliseMetrics || undefined,
     ownEtcd: hasOwnEtcd(context),
     cpu: `${millicores(demand.prometheusCores.likely)}m`,
-    ...memoryOf(demand, context),
+    ...computeMemory(demand, context),
     diskShare: ruleRow(context.catalog, "prometheus-disk-share").value,
-    storage: volumeOf(demand, context),
+    storage: formatVolumeSize(demand, context),
     thanos: usesThanos(context.plan)
   };
 }
 
-/** What one of its parts takes. */
-function partOf(demand: Demand, parts: number): Demand {
-  const each = ({low, likely, high}: Estimate) => ({low: low / parts, likely: likely / parts, high: high / parts});
+/** Returns the CPU, memory and disk demand of one Prometheus shard. */
+function computeShardDemand(demand: Demand, shardCount: number): Demand {
+  const perShard = ({low, likely, high}: Estimate) => ({
+    low: low / shardCount,
+    likely: likely / shardCount,
+    high: high / shardCount
+  });
   const {prometheusCores, prometheusMemoryGB, prometheusDiskGB} = demand;
   return {
     ...demand,
-    prometheusCores: each(prometheusCores),
-    prometheusMemoryGB: each(prometheusMemoryGB),
-    prometheusDiskGB: each(prometheusDiskGB)
+    prometheusCores: perShard(prometheusCores),
+    prometheusMemoryGB: perShard(prometheusMemoryGB),
+    prometheusDiskGB: perShard(prometheusDiskGB)
   };
 }
 
 const millicores = (cores: number) => Math.max(100, Math.ceil(cores * 10) * 100);
 
-/** A limit above what its node has would protect nothing: a tenth stays for the system. */
-function memoryOf(demand: Demand, {plan}: FleetContext) {
+/**
+ * Returns the memory request and limit. The limit is capped at 90% of a dedicated node, to leave memory for the system.
+ */
+function computeMemory(demand: Demand, {plan}: FleetContext) {
   const node = plan.bill.find(
     ({role, managementCluster}) => role === "observability" && managementCluster === demand.id
   );
   const {likely, high} = demand.prometheusMemoryGB;
-  const most = node ? Math.max(likely, (0.9 * node.memoryGiB.plan * 1_024) / MIB_PER_GB) : high;
-  return memoryPlaces({likely, high: Math.min(high, most)}, 512);
+  const maxGB = node ? Math.max(likely, (0.9 * node.memoryGiB.plan * 1_024) / MIB_PER_GB) : high;
+  return memoryPlaces({likely, high: Math.min(high, maxGB)}, 512);
 }
 
-/** What the bill buys for it: a larger claim would find no room on the node's disk. */
-const volumeOf = ({prometheusDiskGB}: Demand, {plan, catalog}: FleetContext) =>
+/** Returns the volume size that the BOM provides, because a larger claim would not fit on the node's disk. */
+const formatVolumeSize = ({prometheusDiskGB}: Demand, {plan, catalog}: FleetContext) =>
   `${Math.max(
     10,
     evaluateAsNumbers(() => prometheusVolume(prometheusDiskGB.likely, createSizingContext(plan.scenario, catalog)))
@@ -184,29 +225,32 @@ const volumeOf = ({prometheusDiskGB}: Demand, {plan, catalog}: FleetContext) =>
 const MIB_PER_GB = 953.674;
 const STEP_MIB = 64;
 
-/** A request and a limit for an estimate in GB. */
-export function memoryPlaces({likely, high}: Pick<Estimate, "likely" | "high">, leastMiB: number) {
-  const amount = (GB: number) => `${Math.max(leastMiB, Math.ceil((GB * MIB_PER_GB) / STEP_MIB) * STEP_MIB)}Mi`;
+/** Converts a memory estimate in GB to a request (likely) and a limit (high) such as "512Mi", in steps of 64 MiB. */
+export function memoryPlaces(
+  {likely, high}: Pick<Estimate, "likely" | "high">,
+  minMiB: number
+): {memoryRequest: string; memoryLimit: string} {
+  const amount = (GB: number) => `${Math.max(minMiB, Math.ceil((GB * MIB_PER_GB) / STEP_MIB) * STEP_MIB)}Mi`;
   return {memoryRequest: amount(likely), memoryLimit: amount(high)};
 }
 
-/** By these labels a cluster gets an agent, and its own certificate. */
+/** A workload cluster with these labels gets a metrics agent and a client certificate. */
 export const metricsLabels = {metrics: "central", "metrics-of": variable("CLUSTER_NAME")} as const;
 
-/** The most that Prometheus sends at once, unless told otherwise. Source: Prometheus, remote write tuning. */
-const SAMPLES_A_REQUEST = 2_000;
-const HEADROOM = 10;
-const LEAST_A_SECOND = 5;
+/** Prometheus sends at most this many samples per request by default. Source: Prometheus, remote write tuning. */
+const SAMPLES_PER_REQUEST = 2_000;
+const RATE_MULTIPLIER = 10;
+const MIN_REQUESTS_PER_SECOND = 5;
 
-/** How the metrics of workload clusters arrive: a door with TLS before Prometheus, and an agent in each cluster. */
+/** Generates a TLS proxy in front of Prometheus and an agent for each workload cluster, if metrics are centralized. */
 export function workloadMetricsFiles(context: FleetContext): ConfigFile[] {
   if (!context.plan.scenario.centraliseMetrics) return [];
-  const rate = rateOf(context);
+  const rate = computeRateLimit(context);
   const replicas = range(ruleRow(context.catalog, "prometheus-replicas").value).map((replica) => ({replica}));
   const several = clusterNamespaces(context).length > 1;
   return [
     manifestFile("monitoring/remote-write.yaml", context, {
-      places: {rate: rate.value, burst: Number(rate.value) * 10, parts: partsOf(prometheusParts(context))},
+      places: {rate: rate.value, burst: Number(rate.value) * 10, parts: formatShardRouting(prometheusParts(context))},
       values: [rate]
     }),
     manifestFile("clusters/metrics-agent.yaml", context, {
@@ -214,7 +258,7 @@ export function workloadMetricsFiles(context: FleetContext): ConfigFile[] {
         several,
         single: !several,
         values: manifestText("clusters/metrics-agent-values.yaml", context, {
-          interval: intervalOf(context),
+          interval: formatInterval(context),
           replicas,
           isFiltered: context.plan.scenario.metricsFilter === "filtered"
         })
@@ -223,20 +267,20 @@ export function workloadMetricsFiles(context: FleetContext): ConfigFile[] {
   ];
 }
 
-/** Requests a second that one cluster may make: ten times those of its series, and no fewer than five. */
-function rateOf(context: FleetContext) {
+/** Returns the remote write limit per cluster in requests per second: 10× the expected rate, and at least 5. */
+function computeRateLimit(context: FleetContext) {
   const {scrapeSeconds} = context.plan.scenario;
   const {series, clusters} = largestDemand(context);
-  const each = Math.ceil(series.high / clusters);
-  const needed = each / scrapeSeconds / SAMPLES_A_REQUEST;
-  const value = Math.max(LEAST_A_SECOND, Math.ceil(HEADROOM * needed));
-  const why = `Requests per second per cluster. Allows ${HEADROOM} times the rate needed to send ${each} series every ${scrapeSeconds} s at ${SAMPLES_A_REQUEST} samples per request, and at least ${LEAST_A_SECOND}`;
+  const seriesPerCluster = Math.ceil(series.high / clusters);
+  const needed = seriesPerCluster / scrapeSeconds / SAMPLES_PER_REQUEST;
+  const value = Math.max(MIN_REQUESTS_PER_SECOND, Math.ceil(RATE_MULTIPLIER * needed));
+  const why = `Requests per second per cluster. Allows ${RATE_MULTIPLIER} times the rate needed to send ${seriesPerCluster} series every ${scrapeSeconds} s at ${SAMPLES_PER_REQUEST} samples per request, and at least ${MIN_REQUESTS_PER_SECOND}`;
   return plannedValue({name: "limit_req", component: "prometheus", value, why, source: "headroom"});
 }
 
-/** nginx chooses a part of Prometheus by the name of the cluster; none where there is one. */
-function partsOf(count: number): string {
+/** Returns the nginx block that routes each cluster to a Prometheus shard by name, or "" if there is only one shard. */
+function formatShardRouting(count: number): string {
   if (count === 1) return "";
-  const parts = range(1, count).map((part) => `    ${Math.floor(10_000 / count) / 100}% -shard-${part};\n`);
-  return `\n  split_clients $cluster $part {\n${parts.join("")}    * "";\n  }`;
+  const routes = range(1, count).map((shard) => `    ${Math.floor(10_000 / count) / 100}% -shard-${shard};\n`);
+  return `\n  split_clients $cluster $part {\n${routes.join("")}    * "";\n  }`;
 }

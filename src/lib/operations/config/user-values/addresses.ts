@@ -6,6 +6,7 @@ import {ETCD_METRICS, type FleetContext, hasOwnEtcd, type Site, sitesOf} from ".
 import {prometheusPods} from "../monitoring/prometheus.js";
 import {ETCD_ENDPOINTS, etcdTargetsVariable, GIT_REPOSITORY_URL, sidecarsVariable} from "./address-names.js";
 
+/** A variable in values.sh that holds addresses which Headroom writes into manifests. */
 export interface AddressSetting {
   /** The variable in values.sh. Its value is a list separated by spaces. */
   readonly name: string;
@@ -90,8 +91,10 @@ function thanosSidecars({id}: Site, context: FleetContext): AddressSetting {
     extract(text) {
       const lists = findStrings(parseObjects(text), "endpoints.yaml").flatMap(parseObjects);
       const endpoints = findValues(lists, "endpoints");
-      const ofSite = endpoints.filter((one) => findStrings(one, "server_name").includes(`thanos-sidecar.${id}`));
-      return findStrings(ofSite, "address");
+      const siteEndpoints = endpoints.filter((endpoint) =>
+        findStrings(endpoint, "server_name").includes(`thanos-sidecar.${id}`)
+      );
+      return findStrings(siteEndpoints, "address");
     }
   };
 }

@@ -4,7 +4,7 @@ export interface Assignment {
   readonly name: string;
   /** The value without its quotes, and without the `${NAME:-…}` that lets the environment override it. */
   readonly value: string;
-  /** Whether `value` is final. It is not if the shell would expand a variable or run a command in it. */
+  /** Whether `value` is literal text, with no variable or command for the shell to expand. */
   readonly isLiteral: boolean;
   /** The source text, up to the end of its last line. */
   readonly statement: string;

@@ -30,10 +30,14 @@ export interface FolderUpdate {
   readonly notices: readonly ConfigNotice[];
 }
 
-/** Plans the update of a folder. Optional parts that the folder already has are updated with the wanted parts. */
-export function planFolderUpdate(context: FleetContext, wanted: readonly string[], read: ReadFile): FolderUpdate {
-  const parts = [...wanted, ...findExistingParts(context, read)];
-  const defaultFiles = filesFor(context, parts);
+/** Determines which files to write to an output directory. Optional file groups that it already has are updated too. */
+export function planFolderUpdate(
+  context: FleetContext,
+  requestedGroups: readonly string[],
+  read: ReadFile
+): FolderUpdate {
+  const groups = [...requestedGroups, ...findExistingGroups(context, read)];
+  const defaultFiles = filesFor(context, groups);
   const variables = listVariables(context);
   const settings = listAddressSettings(
     defaultFiles.map(({path}) => path),
@@ -48,7 +52,7 @@ export function planFolderUpdate(context: FleetContext, wanted: readonly string[
   const addresses = resolveAddresses(settings, values, read);
 
   // Generate the files with these values.
-  const generated = addresses.size ? filesFor({...context, addresses}, parts) : defaultFiles;
+  const generated = addresses.size ? filesFor({...context, addresses}, groups) : defaultFiles;
   const keptPaths = generated.filter((file) => isFilledIn(file, read)).map(({path}) => path);
   const files = generated.filter(({path}) => !keptPaths.includes(path));
 
@@ -76,10 +80,10 @@ export function planFolderUpdate(context: FleetContext, wanted: readonly string[
   };
 }
 
-function findExistingParts(context: FleetContext, read: ReadFile): string[] {
+function findExistingGroups(context: FleetContext, read: ReadFile): string[] {
   if (read("README.md") === undefined && read("variables.sh") === undefined) return [];
 
-  // A manifest or script without Headroom's header is the user's own file, even if a part has the same path.
+  // A manifest or script without Headroom's header belongs to the user, even if an optional file has the same path.
   const has = (path: string): boolean => {
     const text = read(path);
     return text !== undefined && (isGenerated(text) || !/\.(?:yaml|sh)$/.test(path));

@@ -17,7 +17,8 @@ export function reportMigration(
   const names = [...uniqueNames(edits), ...addressNames];
   const secrets = uniqueNames(
     edits.filter(
-      ({name, value}) => !value.startsWith("$") && variables.some((one) => one.name === name && one.isSecret)
+      ({name, value}) =>
+        !value.startsWith("$") && variables.some((variable) => variable.name === name && variable.isSecret)
     )
   );
 
