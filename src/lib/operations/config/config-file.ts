@@ -45,7 +45,7 @@ export function withPlanned(script: string, values: Readonly<Record<string, stri
   }, script);
 }
 
-export const bashList = (words: readonly string[]): string => `(${words.map((word) => `\n  ${word}`).join("")}\n)`;
+export const bashList = (items: readonly string[]): string => `(${items.map((word) => `\n  ${word}`).join("")}\n)`;
 
 /** A flag or field with its planned value, its default in the target version, and the reason for the value. */
 export interface ConfigValue {

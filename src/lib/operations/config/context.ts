@@ -18,7 +18,7 @@ export interface ConfigContext {
   readonly versions: ConfigVersions;
   /** Extra labels to add to every object rendered from data/manifests. */
   readonly labels?: Readonly<Record<string, string>>;
-  /** The user's addresses by their variable in values.sh. Manifests get placeholders for a variable that is absent. */
+  /** The user's addresses, keyed by their variable name in values.sh. Missing addresses become placeholders. */
   readonly addresses?: ReadonlyMap<string, readonly string[]>;
 }
 

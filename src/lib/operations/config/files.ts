@@ -143,7 +143,7 @@ export function filesFor(context: FleetContext, requestedGroups: readonly string
   return [readme(new Set(files.keys()), context), ...[...files.values()].map((file) => withHeader(file, context))];
 }
 
-/** Returns the variables of variables.sh. Any variable inside the user's own addresses is not among them. */
+/** Returns the variables that variables.sh declares, ignoring any that appear only in user-supplied addresses. */
 export function listVariables(context: FleetContext): ShellVariable[] {
   return findVariables(generateRequiredFiles({...context, addresses: new Map()}), context);
 }

@@ -39,10 +39,10 @@ export interface OwnCluster {
   kubernetes: string | undefined;
   nodes: OwnNodes[];
   managers: OwnManager[];
-  /** The flags of the etcd member with the smallest quota, or `undefined` if they are hidden, as on a managed control plane. */
+  /** The flags of the etcd member with the smallest quota, or `undefined` if etcd is not visible, as on EKS. */
   etcd: ReadonlyMap<string, string> | undefined;
   platform: PlatformId | undefined;
-  /** The display names of the data that the script could not read, and of the types that the API server could not count. */
+  /** The display names of data that the script could not read, and of types that the API server could not count. */
   unread: string[];
   /** The snapshot's values in the form of Prometheus query results, so that both are checked in the same way. */
   answers: Answers;
@@ -131,7 +131,7 @@ export function readCluster(text: string): OwnCluster {
   };
 }
 
-/** Display names of the parts that a snapshot can list as `unread`. headroom-cluster.sh prints the same names. */
+/** Maps a snapshot's `unread` entries to display names. headroom-cluster.sh prints the same names. */
 const unreadNames: ReadonlyMap<string, string> = new Map([
   ["fingerprint", "cluster fingerprint"],
   ["version", "Kubernetes version"],

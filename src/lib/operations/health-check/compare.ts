@@ -107,11 +107,11 @@ function compareMetric(
   path: string
 ): ComparedFigure {
   const isCertain = typeof figure === "number";
-  const modelled = isCertain ? certain(figure) : figure;
+  const modeled = isCertain ? certain(figure) : figure;
   const paths = isCertain ? certain(path) : {low: `${path}.low`, likely: `${path}.likely`, high: `${path}.high`};
-  const locate = (value: number) => (value < modelled.low ? "below" : value > modelled.high ? "above" : "inside");
-  const place = measured === null ? null : locate(measured);
-  return {id, label, unit, measured, modelled, paths, place, problem, why};
+  const locate = (value: number) => (value < modeled.low ? "below" : value > modeled.high ? "above" : "inside");
+  const position = measured === null ? null : locate(measured);
+  return {id, label, unit, measured, modelled: modeled, paths, place: position, problem, why};
 }
 
 function compareDemand(values: readonly MeasuredValue[], demand: Demand): ComparedFigure[] {

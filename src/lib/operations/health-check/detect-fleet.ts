@@ -24,8 +24,8 @@ const CORE_GROUP = "cluster.x-k8s.io";
 const INFRASTRUCTURE_GROUP = `infrastructure.${CORE_GROUP}`;
 
 /**
- * Returns the resource types that identify the provider, with their counts; the most numerous type decides. Infrastructure
- * Machines are the best evidence. Without them, a single installed controller decides, and then pools.
+ * Returns the resource types that identify the provider, with their counts; the most numerous type decides.
+ * Infrastructure Machines are the best evidence. Without them, a single installed controller decides, and then pools.
  *
  * @param controllers the Cluster API labels of the installed controllers, such as "infrastructure-aws"
  */

@@ -135,8 +135,8 @@ interface ThresholdChecks {
 /**
  * Checks measured values against their thresholds.
  *
- * `targets` covers the plan's targets and the alert thresholds, with the etcd size threshold scaled to the actual quota.
- * `checks` covers the thresholds at which a rollout should pause; a value passes only within the stricter of two bounds.
+ * `targets` covers the plan's targets and the alert thresholds; the etcd size threshold follows the actual quota.
+ * `checks` covers the thresholds at which a rollout should pause; a value must meet the stricter of two bounds.
  */
 export function measuredBounds(
   values: readonly MeasuredValue[],

@@ -349,7 +349,7 @@ function findAccounts({key, value, number: line, above, siblings}: Line, defined
   if (users.length) return users.map(([, namespace = "", name = ""]) => ({namespace, name, line}));
   if (key !== "name" || !(above?.key ? above.siblings : siblings).get("kind")?.value.includes("ServiceAccount"))
     return [];
-  
+
   const namespace = plain(siblings.get("namespace")?.value);
   const name = plain(value);
   if (above?.key === "metadata") defined.add(`${namespace}/${name}`);

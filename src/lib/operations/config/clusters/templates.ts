@@ -26,7 +26,7 @@ import {addonLabels, addonLines, addonsOf} from "./addons.js";
 import {startupTime} from "./creation.js";
 import {type ClusterSize, templateSizes} from "./sizes.js";
 
-/** A provider's entry in template.yaml, rendered for the plan, with the API kinds of the provider's version in `row`. */
+/** A provider's entry in template.yaml, rendered for the plan. `row` has the API kinds of the provider's version. */
 export type Infrastructure = ConfigTables["providerTemplates"][number] & {row: InfrastructureRow};
 
 /**

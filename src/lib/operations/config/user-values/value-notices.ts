@@ -74,9 +74,9 @@ export function reportAddressCounts(
   addresses: ReadonlyMap<string, readonly string[]>
 ): ConfigNotice[] {
   return settings.flatMap(({name, count}): ConfigNotice[] => {
-    const given = addresses.get(name)?.length ?? count;
-    if (given === count) return [];
-    const addressCount = `${given} ${given === 1 ? "address" : "addresses"}`;
+    const actualCount = addresses.get(name)?.length ?? count;
+    if (actualCount === count) return [];
+    const addressCount = `${actualCount} ${actualCount === 1 ? "address" : "addresses"}`;
     const message = `${name} lists ${addressCount}, but this plan needs ${count}. Update it in ${VALUES_FILE}.`;
     return [{level: "warning", code: "address-count", message}];
   });
