@@ -105,7 +105,7 @@ function buildInstallParams(managers: readonly TunedManager[], context: ConfigCo
 /** The manifests of the Bare Metal Operator are built from its repository. */
 const HOST_OPERATOR = "https://github.com/metal3-io/baremetal-operator/config";
 
-const argumentLine = ({variable: name, called: displayName, version}: ProductVersion, index: number) =>
+const argumentLine = ({variable: name, displayName, version}: ProductVersion, index: number) =>
   `${name}=\${${index + 1}:?"pass the version of ${displayName}: ${version} or a later patch release"}`;
 
 const quotedName = ({manager, name}: Installed) => (manager ? `"${name}:$${versionVariable(manager)}"` : name);

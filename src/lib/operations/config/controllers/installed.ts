@@ -99,7 +99,7 @@ export interface ProductVersion {
   /** The shell variable that holds the version. */
   variable: string;
   /** The product's name, for use in a sentence. */
-  called: string;
+  displayName: string;
   version: string;
 }
 
@@ -111,7 +111,7 @@ export function productsOf(
   const products = {capi: "Cluster API", provider: "the provider", operator: "the Bare Metal Operator"};
   return Object.entries(products).flatMap(([variable, displayName]) => {
     const manager = managers.find((candidate) => versionVariable(candidate) === variable);
-    return manager ? [{variable, called: displayName, version: releaseOf(manager, catalog)}] : [];
+    return manager ? [{variable, displayName, version: releaseOf(manager, catalog)}] : [];
   });
 }
 
