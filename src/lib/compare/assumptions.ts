@@ -1,4 +1,4 @@
-/** Lists the inputs and assumptions of a scenario for a printout, including the defaults that the user never changed. */
+// Lists the inputs and assumptions of a scenario for a printout, including the defaults that the user never changed.
 
 import type {Catalog} from "../catalog/tables.js";
 import {dateText} from "../growth/dates.js";
@@ -10,6 +10,7 @@ import {changedFields} from "../scenario/scenario.js";
 import {platformIdOf} from "../sizing/demand/platform.js";
 import {formatCount, formatNumber, formatPercent, formatShort, upperFirst} from "../text/format.js";
 
+/** One scenario setting, formatted for a printout. */
 export interface Assumption {
   readonly label: string;
   readonly value: string;
@@ -17,6 +18,7 @@ export interface Assumption {
   readonly isDefault: boolean;
 }
 
+/** The assumptions that belong to one group of settings, such as "Growth". */
 export interface AssumptionGroup {
   readonly name: string;
   readonly assumptions: readonly Assumption[];
@@ -55,7 +57,10 @@ const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
   extendedSupport: ({managedControlPlane}) => managedControlPlane
 };
 
-/** Returns every setting that has a value and affects the plan, by group. Settings that are unset or on Auto are left out. */
+/**
+ * Returns every setting that has a value and affects the plan, by group. Settings that are unset or on Auto are left
+ * out.
+ */
 export function listAssumptions(scenario: Scenario, catalog: Catalog, today: string): AssumptionGroup[] {
   const changed = changedFields(scenario, catalog);
 

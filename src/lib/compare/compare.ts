@@ -1,3 +1,5 @@
+// Compares several plans figure by figure: their totals, roles, BOM lines and worst failures.
+
 import {commitmentWords} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {roles} from "../catalog/vocabulary.js";
@@ -23,16 +25,18 @@ import {optionText} from "../scenario/link.js";
 import {formatNumber, formatPercent, formatUsd} from "../text/format.js";
 import {listed} from "../text/message-template.js";
 
+/** A named plan to compare, with its forecast if it has one. */
 export interface Compared {
   readonly name: string;
   readonly plan: Plan;
-  /** The tables that it was planned with, its price book among them. */
+  /** The catalog that the plan was made with, including its price book. */
   readonly catalog: Catalog;
-  /** What comes until the day that the scenario names; missing without a number to grow to. */
+  /** The plan's growth forecast. It is missing if the scenario does not specify growth. */
   readonly ahead?: Ahead;
   readonly money?: Money | undefined;
 }
 
+/** The label and unit of each figure that can be compared, in display order. */
 export const comparedFigures = {
   managementClusters: {label: "Management clusters", unit: ""},
   hosts: {label: hardwareNames.hosts, unit: ""},
@@ -58,11 +62,12 @@ export const comparedFigures = {
   missingUsdPerMonth: {label: "Amortized monthly cost of the shortfall", unit: "USD/month"}
 } as const;
 
+/** The key of a figure that can be compared across plans. */
 export type ComparedFigure = keyof typeof comparedFigures;
 
-type Figures<Of> = {readonly [Figure in ComparedFigure]?: (of: Of) => Range | number | undefined};
+type FigureReaders<Source> = {readonly [Figure in ComparedFigure]?: (source: Source) => Range | number | undefined};
 
-const totalFigures: Figures<Plan> = {
+const totalFigures: FigureReaders<Plan> = {
   managementClusters: ({management}) => management.clusters,
   hosts: ({bought}) => hostsOf(bought),
   virtualMachines: ({bought}) => bought?.totals.instances,
@@ -74,14 +79,14 @@ const totalFigures: Figures<Plan> = {
   usdEachMonth: ({cost}) => cost?.eachMonth
 };
 
-const yearFigures: Figures<Compared> = {
+const horizonFigures: FigureReaders<Compared> = {
   usdInAll: ({money}) => money?.total,
-  usdAhead: ({ahead}) => ahead?.outlook.total,
+  usdAhead: ({ahead: forecast}) => forecast?.outlook.total,
   usdTco: ({money}) => money?.tco,
   usdDepreciation: ({money}) => money?.depreciation
 };
 
-const failureFigures: Figures<FailureRow> = {
+const failureFigures: FigureReaders<FailureRow> = {
   clustersDown: ({down}) => down.clusters,
   clustersUnmanaged: ({unmanaged}) => unmanaged.clusters,
   recoveryMinutes(row) {
@@ -92,80 +97,90 @@ const failureFigures: Figures<FailureRow> = {
   missingUsdPerMonth: ({missing}) => missing.month
 };
 
-function amountFigures<Of>(
-  amountsOf: (of: Of) => {readonly [key in Amount]?: Range | undefined} | undefined
-): Figures<Of> {
-  return Object.fromEntries(amounts.map((amount) => [amount, (of: Of) => amountsOf(of)?.[amount]]));
+function amountFigures<Source>(
+  getAmounts: (source: Source) => {readonly [key in Amount]?: Range | undefined} | undefined
+): FigureReaders<Source> {
+  return Object.fromEntries(amounts.map((amount) => [amount, (source: Source) => getAmounts(source)?.[amount]]));
 }
 
-/** One figure of all plans: low, plan and high of each, and how far each lies from the first; undefined where it has none. */
+/** One figure across all compared plans, with each plan's value and its difference from the first plan. */
 export interface ComparedRow {
   readonly level: "total" | "role" | "line" | "failure";
-  /** What fails, the role or the line of the bill, or a part of the cost beside them; empty for totals. */
+  /** The ID of the role, BOM line, shared cost or failure scope. It is empty for totals. */
   readonly id: string;
   readonly figure: ComparedFigure;
   readonly values: readonly (Range | undefined)[];
   readonly deltas: readonly (number | undefined)[];
 }
 
+/** Returns every comparison row: totals, roles, BOM lines, costs over the planning horizon, and failures. */
 export function compareAll(compared: readonly Compared[]): ComparedRow[] {
   const plans = compared.map(({plan}) => plan);
-  return [...compare(plans), ...rowsOf("total", "", yearFigures, compared), ...compareFailures(compared)];
+  return [...compare(plans), ...buildRows("total", "", horizonFigures, compared), ...compareFailures(compared)];
 }
 
-export const compareTotals = (plans: readonly Plan[]) => rowsOf("total", "", totalFigures, plans);
+/** Compares the hardware and cost totals of several plans. */
+export const compareTotals = (plans: readonly Plan[]): ComparedRow[] => buildRows("total", "", totalFigures, plans);
 
+/** Compares the hardware and cost of several plans in total, by role and by BOM line. */
 export function compare(plans: readonly Plan[]): ComparedRow[] {
-  const ofRoles = [...roles, ...fleetKinds].flatMap((id) => {
-    const role = roles.find((one) => one === id);
+  const roleRows = [...roles, ...fleetKinds].flatMap((id) => {
+    const role = roles.find((candidate) => candidate === id);
     const sums = plans.map((plan) => ({...(role && rollUpOfRole(plan, role)), paid: plan.cost?.byRole}));
-    return partRows("role", id, sums);
+    return buildComponentRows("role", id, sums);
   });
+
   const ids = new Set([...plans.flatMap(({bill}) => bill.map(({id}) => id)), FLEET]);
-  const ofLines = [...ids].flatMap((id) => {
+  const lineRows = [...ids].flatMap((id) => {
     const lines = plans.map(({bill, cost}) => {
       const {total, nodes, objectTB} = bill.find((line) => line.id === id) ?? {};
       return {...total, nodes, objectTB, paid: cost?.byLine};
     });
-    return partRows("line", id, lines);
+    return buildComponentRows("line", id, lines);
   });
-  return [...compareTotals(plans), ...ofRoles, ...ofLines];
+
+  return [...compareTotals(plans), ...roleRows, ...lineRows];
 }
 
-type Part = {readonly [key in Amount]?: Range | undefined} & {
+type PlanComponent = {readonly [key in Amount]?: Range | undefined} & {
   readonly paid: readonly {readonly id: string; readonly month: Range}[] | undefined;
 };
 
-function partRows(level: "role" | "line", id: string, parts: readonly Part[]): ComparedRow[] {
-  const usdPerMonth = ({paid}: Part) => paid?.find((share) => share.id === id)?.month;
-  return rowsOf(level, id, {...amountFigures((part: Part) => part), usdPerMonth}, parts);
+function buildComponentRows(level: "role" | "line", id: string, components: readonly PlanComponent[]): ComparedRow[] {
+  const usdPerMonth = ({paid}: PlanComponent) => paid?.find((share) => share.id === id)?.month;
+  return buildRows(level, id, {...amountFigures((component: PlanComponent) => component), usdPerMonth}, components);
 }
 
-/** What the worst loss of a site, a management cluster and a region does to each plan. */
+/** Compares the effect of each plan's worst site, management cluster and region failure. */
 export function compareFailures(compared: readonly Compared[]): ComparedRow[] {
   const failures = compared.map(({plan, catalog}) => failureOf(plan, catalog));
   return failureScopes.flatMap((scope) => {
     const worst = failures.map((failure) => worstFailure(failure, scope));
-    return rowsOf("failure", scope, failureFigures, worst);
+    return buildRows("failure", scope, failureFigures, worst);
   });
 }
 
-/** A row for each figure of which some plan has more than nothing. */
-function rowsOf<Of>(level: ComparedRow["level"], id: string, figures: Figures<Of>, all: readonly Of[]): ComparedRow[] {
-  return Object.entries(figures).flatMap(([figure, figureOf]) => {
-    const values = all.map(figureOf).map((value) => (typeof value === "number" ? fixedRange(value) : value));
+/** Builds a row for each figure that is above zero in at least one plan. */
+function buildRows<Source>(
+  level: ComparedRow["level"],
+  id: string,
+  figures: FigureReaders<Source>,
+  sources: readonly Source[]
+): ComparedRow[] {
+  return Object.entries(figures).flatMap(([figure, getFigure]) => {
+    const values = sources.map(getFigure).map((value) => (typeof value === "number" ? fixedRange(value) : value));
     const row = withDeltas({level, id, figure: figure as ComparedFigure, values});
     return values.some((value) => value && value.high > 0) ? [row] : [];
   });
 }
 
-/** Without the noise of the binary form of cents. */
+/** Adds each value's difference from the first, rounded to remove floating-point noise. */
 function withDeltas(row: Omit<ComparedRow, "deltas">): ComparedRow {
   const base = row.values[0]?.plan ?? 0;
   return {...row, deltas: row.values.map((value) => Math.round(((value?.plan ?? 0) - base) * 1e6) / 1e6)};
 }
 
-/** Rows to be read: amounts in whole USD, of which those of the roles add up to their total. */
+/** Rounds costs to whole USD for display, so that the costs of the roles still add up to their total. */
 export function withoutCents(rows: readonly ComparedRow[]): ComparedRow[] {
   const parts = rows.filter(({level, figure}) => level === "role" && figure === "usdPerMonth");
   const exact = (figure: ComparedFigure, index: number) =>
@@ -174,8 +189,8 @@ export function withoutCents(rows: readonly ComparedRow[]): ComparedRow[] {
   const round = (row: ComparedRow, index: number): number => {
     if (row.figure === "usdDepreciation")
       return roundDepreciation({total: exact("usdInAll", index), tco: exact("usdTco", index)});
-    const among = parts.includes(row) ? parts : [row];
-    return inWholeUsd(among.map(({values}) => values[index]?.plan ?? 0))[among.indexOf(row)] ?? 0;
+    const roundedTogether = parts.includes(row) ? parts : [row];
+    return inWholeUsd(roundedTogether.map(({values}) => values[index]?.plan ?? 0))[roundedTogether.indexOf(row)] ?? 0;
   };
 
   return rows.map((row) => {
@@ -187,11 +202,11 @@ export function withoutCents(rows: readonly ComparedRow[]): ComparedRow[] {
 const isUsd = (figure: ComparedFigure): boolean => comparedFigures[figure].unit.startsWith("USD");
 
 /**
- * Returns the totals for display, in whole USD and with the costs in their standard order. The TCO is the only total over
- * the horizon, and is split into depreciation and payments if a plan uses existing hosts.
+ * Returns the totals for display, in whole USD and with the costs in their standard order. The TCO is the only total
+ * over the horizon, and is split into depreciation and payments if a plan uses existing hosts.
  */
 export function summarizeTotals(compared: readonly Compared[]): ComparedRow[] {
-  const rows = [...compareTotals(compared.map(({plan}) => plan)), ...rowsOf("total", "", yearFigures, compared)];
+  const rows = [...compareTotals(compared.map(({plan}) => plan)), ...buildRows("total", "", horizonFigures, compared)];
   const hasDepreciation = rows.some(({figure}) => figure === "usdDepreciation");
   const shown = rows.filter(({figure}) => figure !== "usdAhead" && (figure !== "usdInAll" || hasDepreciation));
 
@@ -218,7 +233,9 @@ export function formatFigure(figure: ComparedFigure, value: number): string {
   return isUsd(figure) ? formatUsd(value) : formatNumber(value);
 }
 
-/** Formats a change with its sign and as a percentage of the baseline: "+12 (+4%)". Returns "" if there is no change. */
+/**
+ * Formats a change with its sign and as a percentage of the baseline: "+12 (+4%)". Returns "" if there is no change.
+ */
 export function deltaText(delta: number, base: number, write: (value: number) => string = formatNumber): string {
   if (write(Math.abs(delta)) === write(0)) return "";
   const sign = delta > 0 ? "+" : "−";
@@ -226,7 +243,7 @@ export function deltaText(delta: number, base: number, write: (value: number) =>
   return `${sign}${write(Math.abs(delta))}${share}`;
 }
 
-/** Says that plans are priced by different books, or by other versions of one: a difference may be one of time. */
+/** Returns a notice if the plans use different price books or versions, since price dates could explain a cost gap. */
 export function mixedDates(compared: readonly Compared[], catalog: Catalog): Notice | undefined {
   const priced = compared.flatMap(({name, plan: {cost}}) => (cost ? {name, cost} : []));
   if (new Set(priced.map(({cost}) => `${bookName(cost)} ${cost.bookVersion}`)).size < 2) return undefined;
@@ -236,33 +253,36 @@ export function mixedDates(compared: readonly Compared[], catalog: Catalog): Not
 
 const bookName = ({ownBook, priceBook}: Cost) => ownBook || optionText(fields.priceBook, priceBook);
 
-/** Whose prices a cost is made of, in words; own hardware has no commitment. */
+/** Names the prices behind a cost: the price book and, for a cloud, its regions and commitment. */
 export function pricedBy(cost: Cost): string {
   if (cost.priceBook === "onprem") return bookName(cost);
   return `${bookName(cost)} (${listed(purchaseRegions(cost))}), ${commitmentWords[cost.commitment]}`;
 }
 
-/** More options than these are no decision any more. */
-const MOST_TO_DECIDE = 3;
+/** A decision memo starts with at most this many layouts, because more would make the choice harder. */
+const MAX_LAYOUT_OPTIONS = 3;
 
-/** Layouts that work in the present regions of which none is beaten in cost and in losses, better ones first. */
+/**
+ * Returns the current scenario and its best alternative layouts, skipping any that is worse in both cost and blast
+ * radius.
+ */
 export function layoutsToDecide(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
   const options = layoutsOf(input, catalog);
   const others = options.filter(
     ({isCurrent, hypothetical, plan}) => !isCurrent && !hypothetical && !rejectionReason(plan)
   );
   const current = options.find(({isCurrent}) => isCurrent);
-  const worth = others.filter((option, index) => {
-    const isBeaten = (other: LayoutOption, place: number) =>
-      other !== option && isDominatedBy(option, other) && (place < index || !isDominatedBy(other, option));
+  const undominated = others.filter((option, index) => {
+    const isBeaten = (other: LayoutOption, otherIndex: number) =>
+      other !== option && isDominatedBy(option, other) && (otherIndex < index || !isDominatedBy(other, option));
     return !others.some(isBeaten) && !(current && isDominatedBy(option, current));
   });
-  const better = worth.filter((option) => current && isDominatedBy(current, option));
-  const chosen = [...new Set([...better, ...worth])].slice(0, MOST_TO_DECIDE - 1);
-  return [input, ...chosen.map((option) => named(input, option))];
+  const better = undominated.filter((option) => current && isDominatedBy(current, option));
+  const chosen = [...new Set([...better, ...undominated])].slice(0, MAX_LAYOUT_OPTIONS - 1);
+  return [input, ...chosen.map((option) => withLayoutInName(input, option))];
 }
 
-function named({name}: ScenarioInput, {id, input}: LayoutOption): ScenarioInput {
-  const end = `, ${optionText(fields.layout, id)}`;
-  return name ? {...input, name: name.slice(0, fields.name.most - end.length) + end} : input;
+function withLayoutInName({name}: ScenarioInput, {id, input}: LayoutOption): ScenarioInput {
+  const suffix = `, ${optionText(fields.layout, id)}`;
+  return name ? {...input, name: name.slice(0, fields.name.most - suffix.length) + suffix} : input;
 }

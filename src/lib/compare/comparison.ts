@@ -1,17 +1,24 @@
+// Defines a comparison of scenarios, as it is stored in a link.
+
 import type {Plan} from "../plan/plan.js";
 import {fields, type ScenarioInput} from "../scenario/fields.js";
 import {optionText} from "../scenario/link.js";
 import {formatCount} from "../text/format.js";
 
+/** A set of scenarios to compare, with the user's selection and the reason for it. */
 export interface Comparison {
   readonly scenarios: readonly ScenarioInput[];
+  /** The index of the selected scenario, or `undefined` if none is selected. */
   readonly pick?: number | undefined;
   readonly reason: string;
 }
 
+/** The letters that identify the compared scenarios in links and tables. */
 export const letters = ["a", "b", "c", "d", "e"] as const;
+/** The maximum number of scenarios in a comparison. */
 export const MOST_COMPARED = letters.length;
 
+/** The maximum length, in characters, of the reason for a selection. */
 export const MOST_REASON = 600;
 
 /** Returns the name under which a scenario is saved: its own name, or else its size and layout. */

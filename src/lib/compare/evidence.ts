@@ -1,37 +1,43 @@
+// Describes how the model's predictions compare with measurements of real systems.
+
 import type {Catalog} from "../catalog/tables.js";
 import type {Estimate} from "../engine/estimates.js";
 import {formatMessage} from "../model/messages.js";
 
+/** A measurement of a real system, together with the model's prediction for it. */
 export interface Evidence extends Estimate {
   readonly id: string;
   readonly system: string;
   readonly what: string;
-  /** Where it was measured, in words: "1,000 single-machine clusters". */
+  /** The scale at which the measurement was taken, such as "1,000 single-machine clusters". */
   readonly at: string;
   readonly measured: number;
   readonly unit: string;
-  /** Of the likely figure against the measured one. */
+  /** The error of the most likely prediction, as a percentage of the measured value. */
   readonly errorPercent: number;
-  /** Whether it lies within low to high; null where one number is predicted, not a range. */
+  /** Whether the measurement is within the predicted range, or `null` if the prediction is a single number. */
   readonly within: boolean | null;
-  /** A figure that a constant was fitted to never counts as a check, nor does one that is only shown. */
+  /**
+   * The measurement's role. Only "checked" validates the model; "fitted" calibrated it, and "shown" is for reference.
+   */
   readonly checks: "checked" | "fitted" | "shown";
   readonly source: string;
   readonly section: string;
   readonly note: string;
 }
 
-/** The error of a prediction in words: "+12%", "−0.4%". */
+/** Formats a prediction error as a signed percentage, such as "+12%" or "−0.4%". */
 export function errorText(percent: number): string {
   const rounded = Math.abs(percent) < 10 ? Math.round(10 * percent) / 10 : Math.round(percent);
   return `${rounded > 0 ? "+" : rounded < 0 ? "−" : ""}${Math.abs(rounded)}%`;
 }
 
+/** Returns a sentence that counts how many measurements are within their predicted range, fitted or only shown. */
 export function tallySentence(
   rows: readonly Pick<Evidence, "checks" | "within">[],
   catalog: Pick<Catalog, "sentences">
 ): string {
-  const count = (standing: Evidence["checks"]) => rows.filter(({checks}) => checks === standing).length;
+  const count = (role: Evidence["checks"]) => rows.filter(({checks}) => checks === role).length;
   const ranges = rows.filter(({checks, within}) => checks === "checked" && within !== null);
   const within = ranges.filter((row) => row.within).length;
   return formatMessage(catalog, "tally", {

@@ -1,4 +1,4 @@
-/** Compares the guide's design for a fleet with its calculated sizing, BOM tier by BOM tier. */
+// Compares the guide's design for a fleet with its calculated sizing, BOM tier by BOM tier.
 
 import {greatest, sum} from "d3-array";
 import type {TierId} from "../bom/bom.js";
@@ -21,6 +21,7 @@ import {
   type Reason
 } from "./guide-reasons.js";
 
+/** One BOM tier in both designs, with the reasons why they differ. */
 export interface ComparisonRow extends TierPair {
   readonly reasons: readonly Reason[];
 }
@@ -31,6 +32,7 @@ export interface Mismatch {
   readonly text: string;
 }
 
+/** The guide's design and the calculated sizing for one fleet, with their differences explained. */
 export interface GuideComparison extends ByMethod<Design> {
   /** The name of the fleet's scale tier, such as "XL". */
   readonly scaleTier: string;
@@ -44,7 +46,7 @@ export interface GuideComparison extends ByMethod<Design> {
 }
 
 /**
- * Sizes a scenario both ways, whichever method it selects. All other settings apply to both designs.
+ * Sizes a scenario with both methods, regardless of which one it selects. All other settings apply to both designs.
  *
  * @param evidence the measurements that the reasons may cite
  */
@@ -74,14 +76,14 @@ function summarize(scaleTier: string, designs: ByMethod<Design>, rows: readonly 
   const cause = "The guide uses standard sizes per scale tier, while Headroom sizes for this fleet's load.";
   if (guide.totals.vcpu <= calculated.totals.vcpu) return [result, cause];
 
-  const gapOf = (row: ComparisonRow) => (row.guide?.vcpu ?? 0) - (row.calculated?.vcpu ?? 0);
-  const largest = greatest(rows, gapOf) as ComparisonRow;
+  const vcpuGap = (row: ComparisonRow) => (row.guide?.vcpu ?? 0) - (row.calculated?.vcpu ?? 0);
+  const largest = greatest(rows, vcpuGap) as ComparisonRow;
   const highVcpu = hardwareOf(calculated.plan).vcpu.high;
   const relation = highVcpu < guide.totals.vcpu ? "still less than" : "at least";
   return [
     result,
     cause,
-    `The largest difference is in the "${largest.name}" row, where the guide has ${formatNumber(gapOf(largest))} more vCPU.`,
+    `The largest difference is in the "${largest.name}" row, where the guide has ${formatNumber(vcpuGap(largest))} more vCPU.`,
     `With every load estimate at the top of its range, the calculated sizing is ${formatNumber(highVcpu)} vCPU, ` +
       `which is ${relation} the guide's ${formatNumber(guide.totals.vcpu)}.`
   ];

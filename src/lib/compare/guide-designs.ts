@@ -1,4 +1,4 @@
-/** Sizes one scenario with both sizing methods, and pairs the tiers of the two BOMs. */
+// Sizes one scenario with both sizing methods, and pairs the tiers of the two BOMs.
 
 import {type Bom, buildBom, type TierId} from "../bom/bom.js";
 import {type BomGroup, type BomTotals, groupBom, sumLines} from "../bom/groups.js";
@@ -10,8 +10,10 @@ import {displayCurrency} from "../text/currency.js";
 
 export const sizingMethods = ["guide", "calculated"] as const;
 export type SizingMethod = (typeof sizingMethods)[number];
+/** A pair of values, one for the guide's design and one for the calculated sizing. */
 export type ByMethod<Value> = Readonly<Record<SizingMethod, Value>>;
 
+/** The plan, BOM and totals that one sizing method produces. */
 export interface Design {
   readonly plan: Plan;
   readonly bom: Bom;
@@ -24,6 +26,7 @@ export interface TierPair extends ByMethod<BomGroup | undefined> {
   readonly tier: TierId | undefined;
 }
 
+/** Plans a scenario once by the guide and once by calculated sizing. */
 export function buildDesigns(input: ScenarioInput, catalog: Catalog): ByMethod<Design> {
   return {
     guide: buildDesign({...input, basis: "guide"}, catalog),
@@ -37,6 +40,7 @@ function buildDesign(input: ScenarioInput, catalog: Catalog): Design {
   return {plan: planned, bom, totals: sumLines(bom.lines)};
 }
 
+/** Matches the BOM tiers of the guide's design with those of the calculated sizing, in BOM order. */
 export function pairTiers(designs: ByMethod<Design>): TierPair[] {
   const guideGroups = groupBom(designs.guide.bom, "tier");
   const calculatedGroups = groupBom(designs.calculated.bom, "tier");

@@ -1,4 +1,4 @@
-/** Explains why the guide's design and the calculated sizing differ. Every reason is derived from the two plans. */
+// Explains why the guide's design and the calculated sizing differ. Every reason is derived from the two plans.
 
 import {greatest, max, sum} from "d3-array";
 import type {TierId} from "../bom/bom.js";
@@ -12,6 +12,7 @@ import {formatCount, formatList, formatNumber, formatPercent, formatShort} from 
 import type {Evidence} from "./evidence.js";
 import type {ByMethod, Design, TierPair} from "./guide-designs.js";
 
+/** One explanation for a difference between the guide's design and the calculated sizing. */
 export interface Reason {
   readonly kind: "count" | "scope" | "placement" | "redundancy" | "load" | "measurement" | "estimate";
   readonly text: string;
@@ -30,6 +31,7 @@ const capabilities: Readonly<Partial<Record<TierId, string>>> = {
   "object-storage": "long-term metrics storage"
 };
 
+/** Returns whether a tier adds a feature, as opposed to giving dedicated nodes to pods that would run anyway. */
 export const isCapability = (tier: TierId): boolean => tier in capabilities;
 
 /** Returns what a tier provides, as a noun phrase for use in a sentence. */
@@ -48,6 +50,7 @@ export function countEtcdMembers({plan}: Design): number {
   return max(lines, ({nodes}) => nodes.plan) ?? 0;
 }
 
+/** Explains how each design arrives at its number of management clusters. */
 export function explainClusterCount({guide, calculated}: Designs, catalog: Catalog): Reason[] {
   const reason = (text: string): Reason => ({kind: "count", text});
   if (guide.plan.scenario.managementClusters !== "auto")
@@ -68,6 +71,7 @@ export function explainClusterCount({guide, calculated}: Designs, catalog: Catal
   return [reason(guideRule), reason(calculatedRule)];
 }
 
+/** Explains why one BOM tier differs between the designs, citing a measurement if there is one. */
 export function explainTier(row: TierPair, designs: Designs, evidence: readonly Evidence[]): Reason[] {
   const {tier, guide, calculated} = row;
   if (!tier) return [];
@@ -105,9 +109,9 @@ function explainAbsence(tier: TierId, isMissingFromGuide: boolean, designs: Desi
 
 function explainRedundancy(guide: BomGroup, calculated: BomGroup, designs: Designs): Reason | undefined {
   if (guide.tier !== "control-plane" && guide.tier !== "etcd") return undefined;
-  const nodesOf = ({lines}: BomGroup) => max(lines, ({quantity}) => quantity) ?? 0;
-  const guideNodes = nodesOf(guide);
-  const calculatedNodes = nodesOf(calculated);
+  const countNodes = ({lines}: BomGroup) => max(lines, ({quantity}) => quantity) ?? 0;
+  const guideNodes = countNodes(guide);
+  const calculatedNodes = countNodes(calculated);
   if (guideNodes === calculatedNodes) return undefined;
 
   const tolerated = (members: number) => Math.floor((members - 1) / 2);

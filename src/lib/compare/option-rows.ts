@@ -1,4 +1,4 @@
-/** Defines the rows that compare the options of a decision memo. The page and the exported memo share them. */
+// Defines the rows that compare the options of a decision memo. The page and the exported memo share them.
 
 import {type Bom, buildBom} from "../bom/bom.js";
 import {diskPath} from "../bom/explain.js";
@@ -19,6 +19,7 @@ import {sharedTcoLabel} from "./compare.js";
 import type {MemoOption} from "./memo.js";
 import {findDifferingSettings} from "./options.js";
 
+/** One row of the table that compares the options of a decision memo. */
 export interface OptionRow {
   readonly name: string;
   /** One value per option, the baseline first. */
@@ -29,13 +30,15 @@ export interface OptionRow {
   readonly path?: string | undefined;
 }
 
+/** A titled group of rows in the option comparison table. */
 export interface OptionSection {
   readonly name: string;
   readonly rows: readonly OptionRow[];
 }
 
+/** Builds the table that compares options by their inputs, hardware, cost, capacity and failures. */
 export function compareOptions(options: readonly MemoOption[], currency: Currency, catalog: Catalog): OptionSection[] {
-  const totals = options.map((option) => sumLines(bomOfOption(option, currency).lines));
+  const totals = options.map((option) => sumLines(buildOptionBom(option, currency).lines));
   const sections = [
     {name: "Inputs that differ", rows: settingRows(options, catalog)},
     {name: "Required today", rows: hardwareRows(options, totals)},
@@ -48,16 +51,16 @@ export function compareOptions(options: readonly MemoOption[], currency: Currenc
 
 /** Returns the amortized monthly cost of each BOM tier that any option has. */
 export function compareTiers(options: readonly MemoOption[], currency: Currency): OptionRow[] {
-  const tiers = options.map((option) => groupBom(bomOfOption(option, currency), "tier"));
+  const tiers = options.map((option) => groupBom(buildOptionBom(option, currency), "tier"));
   const names = new Set(tiers.flat().flatMap(({name, amortized}) => (amortized ? name : [])));
   return Array.from(names, (name) => ({
     name,
-    values: tiers.map((own) => own.find((tier) => tier.name === name)?.amortized ?? 0),
+    values: tiers.map((optionTiers) => optionTiers.find((tier) => tier.name === name)?.amortized ?? 0),
     isMoney: true
   }));
 }
 
-function bomOfOption({plan, money}: MemoOption, currency: Currency): Bom {
+function buildOptionBom({plan, money}: MemoOption, currency: Currency): Bom {
   return buildBom(plan, {currency, addedPurchase: findAddedPurchase(plan, money)});
 }
 
@@ -78,7 +81,7 @@ function settingRows(options: readonly MemoOption[], catalog: Catalog): OptionRo
 function hardwareRows(options: readonly MemoOption[], totals: readonly BomTotals[]): OptionRow[] {
   const total = (name: string, key: keyof BomTotals, path: string): OptionRow => ({
     name,
-    values: totals.map((own) => own[key]),
+    values: totals.map((optionTotals) => optionTotals[key]),
     path
   });
   const rows: OptionRow[] = [
@@ -107,7 +110,7 @@ function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], 
     path
   });
   const convert = (usd = 0) => Math.round(usd * rate);
-  const monthly = totals.map((own) => own.monthly);
+  const monthly = totals.map((optionTotals) => optionTotals.monthly);
   const lastMonth = options.map(({money}) => convert(money?.lastMonth));
   const depreciation = options.map(({money}) => convert(money && roundDepreciation(money)));
   const hasAddedPurchase = options.some(({plan, money}) => findAddedPurchase(plan, money));
@@ -161,6 +164,7 @@ export function outgrownRow(options: readonly MemoOption[]): OptionRow {
   return {name: others.length ? "Next management cluster" : name, values: options.map(({lasts}) => upperFirst(lasts))};
 }
 
+/** Builds the rows that compare the options' feasibility, N+1 redundancy and worst failures. */
 export function failureRows(options: readonly MemoOption[]): OptionRow[] {
   const feasibility = {name: "Feasible", values: options.map(({obstacle}) => obstacle || "Yes")};
   return [

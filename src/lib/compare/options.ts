@@ -1,4 +1,4 @@
-/** Decides which scenarios a decision memo compares, in which order and under which names. */
+// Decides which scenarios a decision memo compares, in which order and under which names.
 
 import {group} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
@@ -13,6 +13,7 @@ import {formatCount, upperFirst} from "../text/format.js";
 import {formatSetting} from "./assumptions.js";
 import {MOST_COMPARED} from "./comparison.js";
 
+/** The scenarios that a decision memo can include. */
 export interface Candidates {
   readonly baseline: ScenarioInput;
   /** The scenarios that were saved for comparison or came with the link, the oldest first. */
@@ -21,6 +22,7 @@ export interface Candidates {
   readonly current: ScenarioInput;
 }
 
+/** The scenarios that a decision memo compares, in display order. */
 export interface ArrangedOptions {
   readonly inputs: readonly ScenarioInput[];
   /** The index of the current scenario. */
@@ -35,22 +37,23 @@ function scenarioKey(input: ScenarioInput, catalog: Catalog, today: string): str
 }
 
 /**
- * Orders the options as they came about: the baseline, the alternatives, then the current what-if. A scenario appears once,
- * at its first position, so saving or selecting an option does not move it. The oldest alternatives give way if there are too many.
+ * Orders the options as they came about: the baseline, the alternatives, then the current what-if. A scenario appears
+ * once, at its first position, so saving or selecting an option does not move it. The oldest alternatives give way if
+ * there are too many.
  */
 export function arrangeOptions(
   {baseline, alternatives, current}: Candidates,
   catalog: Catalog,
   today: string
 ): ArrangedOptions {
-  const keyOf = (input: ScenarioInput) => scenarioKey(input, catalog, today);
+  const toKey = (input: ScenarioInput) => scenarioKey(input, catalog, today);
 
   // A saving against the example that the site opens with would be a saving against a fleet that does not exist.
-  if (!alternatives.length && keyOf(baseline) === keyOf(openingScenario))
+  if (!alternatives.length && toKey(baseline) === toKey(openingScenario))
     return {inputs: [current], selected: 0, omitted: 0};
 
-  const all = [baseline, ...alternatives.map((input) => withGrowthOf(current, input)), current];
-  const distinct = Array.from(group(all, keyOf), ([key, [first = {}]]) => (key === keyOf(current) ? current : first));
+  const all = [baseline, ...alternatives.map((input) => inheritGrowthSettings(current, input)), current];
+  const distinct = Array.from(group(all, toKey), ([key, [first = {}]]) => (key === toKey(current) ? current : first));
 
   const removable = distinct.slice(1).filter((input) => input !== current);
   const omitted = removable.slice(0, Math.max(0, distinct.length - MOST_COMPARED));
@@ -58,14 +61,20 @@ export function arrangeOptions(
   return {inputs, selected: inputs.indexOf(current), omitted: omitted.length};
 }
 
-/** A saved scenario names its start month and is complete. Alternatives in older links do not, and share the page's growth settings. */
-function withGrowthOf(current: ScenarioInput, alternative: ScenarioInput): ScenarioInput {
+/**
+ * A saved scenario names its start month and is complete. Alternatives in older links do not, and share the page's
+ * growth settings.
+ */
+function inheritGrowthSettings(current: ScenarioInput, alternative: ScenarioInput): ScenarioInput {
   if (alternative.start) return alternative;
   const growth = fieldsOf("Growth").flatMap((key) => (key in current ? [[key, current[key]]] : []));
   return {...Object.fromEntries(growth), ...alternative};
 }
 
-/** Returns the settings in which any plan differs from the first. The start date counts only if the plans that set it disagree. */
+/**
+ * Returns the settings in which any plan differs from the first. The start date counts only if the plans that set it
+ * disagree.
+ */
 export function findDifferingSettings(plans: readonly Plan[], catalog: Catalog): FieldKey[] {
   const [baseline = {}, ...others] = plans.map(({scenario}) => scenario);
   const changed = new Set(others.flatMap((scenario) => findChangedSettings(baseline, scenario, catalog)));
@@ -81,14 +90,14 @@ export function findDifferingSettings(plans: readonly Plan[], catalog: Catalog):
 const namingOrder: readonly FieldKey[] = ["clusters", "regions", "provider", "basis", "layout", "platform"];
 
 /**
- * Names each plan by the fewest settings that tell it from the others: "350 clusters, 2 regions" and "600 clusters, 3 regions".
- * A name that the user gave to only one plan is used as it is.
+ * Names each plan by the fewest settings that tell it from the others: "350 clusters, 2 regions" and "600 clusters, 3
+ * regions". A name that the user gave to only one plan is used as it is.
  */
 export function nameOptions(plans: readonly Plan[], catalog: Catalog): string[] {
   const differing = findDifferingSettings(plans, catalog);
   const keys = new Set([...namingOrder.filter((key) => differing.includes(key)), ...differing]);
-  const ownNames = plans.map(({scenario}) => scenario.name);
-  const hasUniqueName = (name: string) => name !== "" && ownNames.indexOf(name) === ownNames.lastIndexOf(name);
+  const userNames = plans.map(({scenario}) => scenario.name);
+  const hasUniqueName = (name: string) => name !== "" && userNames.indexOf(name) === userNames.lastIndexOf(name);
 
   let names = plans.map(() => "");
   for (const key of keys) {

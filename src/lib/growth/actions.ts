@@ -1,3 +1,6 @@
+// Turns a growth forecast into the action plan, which says what to order or change and by when, and into the monthly
+// outlook of hardware and cost.
+
 import {ascending, least, max, rollups, sort, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {checkExistingHostFit, hasKnownHosts, type OwnHosts} from "../cost/existing-hosts.js";
@@ -19,170 +22,181 @@ import {arrivalOf, type Deadline, isGrowing} from "./fleet.js";
 import {forecastGrowth, type GrowthForecast} from "./forecast.js";
 import {isDueOnDelivery, purchaseWords} from "./headline.js";
 import {createHeadroomSearch, type Shortage} from "./headroom/search.js";
-import {forecastHeadroom} from "./headroom/table.js";
+import {forecastHeadroom, type Room} from "./headroom/table.js";
 import {type GrowthMonth, inCents} from "./inventory.js";
 import type {Money} from "./money.js";
 import {dueDate, type GrowthPurchase, isDueNow} from "./purchases.js";
 
-/** vCPU, GiB of memory and GB of disk. */
+/** An amount of hardware in vCPU, GiB of memory and GB of disk. */
 export interface Size {
   readonly vcpu: number;
   readonly memoryGiB: number;
   readonly storageGB: number;
 }
 
+/** The fleet, its hardware and its cost in one month of a forecast. */
 export interface OutlookMonth {
-  /** ISO date, UTC. */
+  /** The first day of the forecast month, as an ISO date in UTC. */
   readonly date: string;
   readonly clusters: number;
   readonly machines: number;
   readonly managementClusters: number;
-  /** What runs on the nodes, with what is to be kept free; undefined where the sizing guide sizes the plan. */
+  /** The resources that the pods request, including headroom. It is `undefined` if the guide sizes the plan. */
   readonly needed: Omit<Size, "storageGB"> | undefined;
-  /** The machines that the plan has for it. */
+  /** The total size of the nodes in the month's plan. */
   readonly planned: Size;
-  /** What one has: what is free on the hosts that the scenario names, with one of them lost, or what is reserved on others, or else the machines. */
+  /** The available capacity: free N+1 capacity on known hosts, or else the running, reserved or planned nodes. */
   readonly has: Size;
-  /** The fullest limit of those that no flag raises; `utilisation` is a ratio. */
+  /** The most utilized limit that no flag can raise. Its `utilisation` is a ratio. */
   readonly limit: {readonly id: string; readonly label: string; readonly utilisation: number} | undefined;
-  /** USD for the month; undefined without prices. */
+  /** The amortized cost of the month in USD, or `undefined` without prices. */
   readonly usd: number | undefined;
 }
 
+/** The hardware and cost of a growing fleet, month by month up to the planning horizon. */
 export interface Outlook {
   readonly from: string;
   readonly to: string;
-  /** The start first, and the day that is looked ahead to last. */
+  /** The months from the start up to and including the planning horizon. */
   readonly months: readonly OutlookMonth[];
-  /** USD for the months of each calendar year before that day; none without prices. */
+  /** The amortized cost in USD of each calendar year before the horizon. The list is empty without prices. */
   readonly years: readonly {readonly year: number; readonly months: number; readonly usd: number}[];
-  /** USD for all of them, with hosts and terms spread over the months for which they last. */
+  /** The amortized cost in USD of all months before the horizon, or `undefined` without prices. */
   readonly total: number | undefined;
-  /** What is paid; undefined without prices. */
+  /** The payments within the horizon, or `undefined` without prices. */
   readonly money: Money | undefined;
-  /** The hosts one has, for the fleet of the start, and the first month that they are too few for; undefined without any. */
+  /** How the initial fleet fits on the existing hosts and when it outgrows them, or `undefined` if none are given. */
   readonly hosts: (OwnHosts & {readonly tooFewFrom: string | undefined}) | undefined;
 }
 
+/** Summarizes a forecast as the hardware and amortized cost of each month and year. */
 export function outlookOf(
   {months, purchases, money}: Pick<GrowthForecast, "months" | "purchases" | "money">,
   catalog: Catalog
 ): Outlook {
   const reservedIn = ({fleet}: GrowthMonth) => purchases.findLast(({month}) => month <= fleet.month)?.reserved?.after;
-  const paid = months
+  const monthlyCosts = months
     .slice(0, -1)
     .flatMap(({fleet, cost}) => (cost ? {year: fleet.date.slice(0, 4), usd: cost.plan} : []));
+
   return {
     from: months[0]?.fleet.date ?? "",
     to: months.at(-1)?.fleet.date ?? "",
-    months: months.map((month) => outlookMonth(month, reservedIn(month), catalog)),
+    months: months.map((month) => summarizeMonth(month, reservedIn(month), catalog)),
     years: rollups(
-      paid,
-      (all) => ({months: all.length, usd: inCents(sum(all, ({usd}) => usd))}),
+      monthlyCosts,
+      (yearMonths) => ({months: yearMonths.length, usd: inCents(sum(yearMonths, ({usd}) => usd))}),
       ({year}) => Number(year)
     ).map(([year, sums]) => ({year, ...sums})),
     total: months.at(-1)?.spent?.plan,
     money,
-    hosts: hostsAhead(months, catalog)
+    hosts: forecastExistingHostFit(months, catalog)
   };
 }
 
-function hostsAhead(months: readonly GrowthMonth[], catalog: Catalog): Outlook["hosts"] {
+function forecastExistingHostFit(months: readonly GrowthMonth[], catalog: Catalog): Outlook["hosts"] {
   const now = months[0] && checkExistingHostFit(months[0].plan, catalog);
   const full = now && months.find(({plan}) => !checkExistingHostFit(plan, catalog)?.fitsWithOneLost);
   return now && {...now, tooFewFrom: full?.fleet.date};
 }
 
-function outlookMonth(
+function summarizeMonth(
   {fleet: {date, clusters, machines}, plan, cost}: GrowthMonth,
   reserved: Size | undefined,
   catalog: Catalog
 ): OutlookMonth {
   const {vcpu, memoryGiB, storageGB} = hardwareOf(plan);
   const planned = {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, storageGB: Math.round(storageGB.plan)};
-  const has = checkExistingHostFit(plan, catalog)?.free ?? ownNodesSize(plan) ?? reserved ?? planned;
+  const available = checkExistingHostFit(plan, catalog)?.free ?? sumExistingNodes(plan) ?? reserved ?? planned;
   const fullest = plan.limits.find(({id}) => limitRowOf(id, catalog).mend !== "flags");
+
   return {
     date,
     clusters,
     machines,
     managementClusters: plan.management.clusters,
-    needed: neededBy(plan),
+    needed: sumRequestsWithHeadroom(plan),
     planned,
-    has: {vcpu: has.vcpu, memoryGiB: has.memoryGiB, storageGB: has.storageGB ?? planned.storageGB},
+    has: {vcpu: available.vcpu, memoryGiB: available.memoryGiB, storageGB: available.storageGB ?? planned.storageGB},
     limit: fullest && {id: fullest.id, label: fullest.label, utilisation: fullest.utilisation},
     usd: cost?.plan
   };
 }
 
-/** All nodes that a running management cluster has; undefined where the scenario names none. */
-function ownNodesSize({scenario}: Plan) {
-  const own = ownNodesOf(scenario);
-  const inAll = (key: "vcpu" | "memoryGiB") => sum(own, (size) => size.nodes * size[key]);
-  return own.length ? {vcpu: inAll("vcpu"), memoryGiB: inAll("memoryGiB"), storageGB: undefined} : undefined;
+/** Returns the total size of a running management cluster's nodes, or `undefined` if the scenario has none. */
+function sumExistingNodes({scenario}: Plan) {
+  const pools = ownNodesOf(scenario);
+  const total = (key: "vcpu" | "memoryGiB") => sum(pools, (pool) => pool.nodes * pool[key]);
+  return pools.length ? {vcpu: total("vcpu"), memoryGiB: total("memoryGiB"), storageGB: undefined} : undefined;
 }
 
-function neededBy({platform, scenario: {headroomPercent}}: Plan): OutlookMonth["needed"] {
+function sumRequestsWithHeadroom({platform, scenario: {headroomPercent}}: Plan): OutlookMonth["needed"] {
   if (!platform) return undefined;
-  const withRoom = (key: "vcpu" | "memoryGiB") =>
+  const withHeadroom = (key: "vcpu" | "memoryGiB") =>
     platform.parts.reduce((sum, part) => sum + part[key].plan, 0) / (1 - headroomPercent / 100);
-  return {vcpu: withRoom("vcpu"), memoryGiB: withRoom("memoryGiB")};
+  return {vcpu: withHeadroom("vcpu"), memoryGiB: withHeadroom("memoryGiB")};
 }
 
+/** The kinds of action that an action plan can contain. */
 export const actionKinds = ["order", "reserve", "flags", "quota", "management-clusters", "version", "limit"] as const;
 
-/** Something to do as a fleet grows. */
+/** One step of the action plan, such as ordering servers or adding a management cluster. */
 export interface Action {
   readonly kind: (typeof actionKinds)[number];
-  /** The last day to do it, as an ISO date: lead times are counted. What is late has the day of today. */
+  /** The last day to act, as an ISO date that allows for lead time. An overdue action has today's date. */
   readonly date: string;
-  /** The day on which it must be there. */
+  /** The ISO date by which the result must be in place. */
   readonly neededBy: string;
   readonly late: boolean;
-  /** "Reserve 44 vCPU, 176 GiB of memory and 1 TB of disk". */
+  /** The instruction, such as "Reserve 44 vCPU, 176 GiB of memory and 1 TB of disk". */
   readonly what: string;
-  /** What it is for, or what happens without it. */
+  /** The purpose of the action, or the consequence of skipping it. */
   readonly why: string;
-  /** The id of the row of the room that runs out without it; "" where none does. */
+  /** The ID of the resource or limit that runs out without the action. It is empty if nothing runs out. */
   readonly reason: string;
-  /** The figure that it comes from, as `explainGrowth` takes it; "" for what no figure decides. */
+  /** The explanation path of the number that triggers the action. It is empty if no single number does. */
   readonly path: string;
 }
 
-/** An action before it is put in words: those of its id, or of its kind. */
+/** An action before its text is formatted. Its `id`, or else its `kind`, selects the messages. */
 interface Task {
   readonly kind: Action["kind"];
   readonly id?: string;
   readonly at: Omit<Deadline, "month">;
   readonly words: MessageParams;
-  /** Its reason, where room runs out without it. */
+  /** The shortage that the task resolves, if any. */
   readonly shortage?: Shortage | undefined;
   readonly path?: string;
 }
 
-/** All that a growing fleet asks one to do, the next first: for the first page, the memo, the order list and the files alike. */
-export function scheduleActions(ahead: GrowthForecast, catalog: Catalog): Action[] {
-  const {scenario, start, today} = ahead.growth;
-  const {shortagesIn, supplies} = createHeadroomSearch(ahead);
-  const isLater = ({kind}: Shortage) => kind !== "quota"; // a full etcd takes no change
+/** Returns the action plan for a forecast, the earliest deadline first. All pages and exports share this list. */
+export function scheduleActions(forecast: GrowthForecast, catalog: Catalog): Action[] {
+  const {scenario, start, today} = forecast.growth;
+  const {shortagesIn, supplies} = createHeadroomSearch(forecast);
+  // The etcd quota comes first, because a full etcd rejects every other change.
+  const sortsAfterQuota = ({kind}: Shortage) => kind !== "quota";
   const shortages = sort(
-    ahead.months.flatMap((_, month) => shortagesIn(month)),
-    isLater
+    forecast.months.flatMap((_, month) => shortagesIn(month)),
+    sortsAfterQuota
   );
+
   const isRunning = ownNodesOf(scenario).length > 0;
-  const ownUntil = supplies.hardware.find(({month, changes}) => month >= 0 && !changes)?.month ?? ahead.months.length;
-  const purchases = ahead.purchases.filter(({month}) => !isRunning || month >= ownUntil);
+  const scaleOutMonth =
+    supplies.hardware.find(({since, changes}) => since !== undefined && !changes)?.since ?? forecast.months.length;
+  const purchases = forecast.purchases.filter(({month}) => !isRunning || month >= scaleOutMonth);
+
   const tasks = [
-    ...(isRunning ? [] : [...started(ahead), ...firstWorkers(ahead)]),
-    ...shortages.flatMap((shortage) => mended(shortage, ahead, purchases)),
-    ...purchases.flatMap((purchase) => bought(purchase, ahead, shortagesIn(purchase.month))),
-    ...flags(ahead),
-    ...ahead.warnings.flatMap(quota),
-    ...versions(ahead, catalog),
-    ...upgrades(ahead)
+    ...(isRunning ? [] : [...initialOrderTasks(forecast), ...firstWorkerTasks(forecast)]),
+    ...shortages.flatMap((shortage) => shortageTasks(shortage, forecast, purchases)),
+    ...purchases.flatMap((purchase) => purchaseTasks(purchase, forecast, shortagesIn(purchase.month))),
+    ...flagTasks(forecast),
+    ...forecast.warnings.flatMap(quotaTasks),
+    ...contractEndTasks(forecast, catalog),
+    ...upgradeOrderTasks(forecast)
   ];
-  const actions = tasks.map(({kind, id = kind, at: {date, orderBy, late}, words, shortage, path = ""}) => {
-    const why = shortage ? shortageWords(shortage, catalog) : formatMessage(catalog, `reason/${id}`, words);
+
+  const actions = tasks.map(({kind, id = kind, at: {date, orderBy, late}, words: params, shortage, path = ""}) => {
+    const why = shortage ? shortageWords(shortage, catalog) : formatMessage(catalog, `reason/${id}`, params);
     const isFirst = date === start && !shortage;
     const isOrdered = kind === "order" && id !== "objects" && id !== "nodes" && isDueNow(orderBy, today);
     const arrival = isOrdered && arrivalOf(scenario, today);
@@ -192,7 +206,7 @@ export function scheduleActions(ahead: GrowthForecast, catalog: Catalog): Action
       date: max([orderBy, today]) ?? today,
       neededBy: date,
       late,
-      what: formatMessage(catalog, `action/${id}`, words),
+      what: formatMessage(catalog, `action/${id}`, params),
       why: formatMessage(catalog, "reason/late", {why, arrival: delivery, isWaiting: isFirst && Boolean(delivery)}),
       reason: shortage?.reason ?? "",
       path
@@ -201,101 +215,127 @@ export function scheduleActions(ahead: GrowthForecast, catalog: Catalog): Action
   return actions.sort((a, b) => ascending(a.date, b.date));
 }
 
-/** "memory runs out in September 2027, beyond 108 clusters". */
+/** Describes a shortage in one clause, such as "memory runs out in September 2027, beyond 108 clusters". */
 export function shortageWords({lack, clusters, month, date}: Shortage, catalog: Catalog): string {
   return formatMessage(catalog, "reason/shortage", {lack, clusters, date: month && dateText(date)});
 }
 
-/** Formats an action and its reason on one line, without a final period: "Now: Reserve 44 vCPU. Required today for 60 clusters". */
+/**
+ * Formats an action and its reason on one line, without a final period: "Now: Reserve 44 vCPU. Required today for 60
+ * clusters".
+ */
 export function actionText({what, why, ...action}: Action, today: string): string {
   return `${whenWords(action, today)}: ${what}. ${toSentenceCase(why).replace(/\.$/, "")}`;
 }
 
+/** Formats an action's deadline as "Now" if it is due within a month, and otherwise like "By March 2028". */
 export function whenWords({date}: Pick<Action, "date">, today: string): string {
   return isDueNow(date, today) ? "Now" : `By ${dateText(date)}`;
 }
 
-/** For what takes no time to get. */
-const on = (date: string) => ({date, orderBy: date, late: false});
-const pathAt = (month: number) => `growth.${month}.bought.totals.vcpu.plan`;
+/** Returns the deadline for an action that has no lead time. */
+const withoutLeadTime = (date: string) => ({date, orderBy: date, late: false});
+const vcpuPathAt = (month: number) => `growth.${month}.bought.totals.vcpu.plan`;
 
-/** In a cloud what the start takes is no purchase of the growth. */
-function started({months: [now], purchases}: GrowthForecast): Task[] {
+/** Returns the task to provision the initial hardware in a cloud, where the forecast has no purchase for it. */
+function initialOrderTasks({months: [now], purchases}: GrowthForecast): Task[] {
   if (!now?.plan.bought || purchases[0]?.month === 0) return [];
   const {date, clusters} = now.fleet;
-  const words = {what: orderWords(now.plan.bought), clusters};
-  return [{kind: "order", id: "start", at: on(date), words, path: pathAt(0)}];
+  const params = {what: orderWords(now.plan.bought), clusters};
+  return [{kind: "order", id: "start", at: withoutLeadTime(date), words: params, path: vcpuPathAt(0)}];
 }
 
-/** What takes a shortage away, where no purchase does. */
-function mended(shortage: Shortage, ahead: GrowthForecast, purchases: readonly GrowthPurchase[]): Task[] {
+/** Returns the tasks that resolve a shortage, other than the purchases that the forecast already contains. */
+function shortageTasks(shortage: Shortage, forecast: GrowthForecast, purchases: readonly GrowthPurchase[]): Task[] {
   const {kind, month, date} = shortage;
-  const {growth, months, catalog} = ahead;
+  const {growth, months, catalog} = forecast;
   const {plan, fleet} = months[month] as GrowthMonth;
-  const [due, path] = [dueDate(fleet, growth), pathAt(month)];
-  if (kind === "quota") return [{kind: "flags", id: "etcd-quota", at: on(date), words: {}, shortage}];
-  if (kind === "account") return []; // one request names all quotas
+  const due = dueDate(fleet, growth);
+  const path = vcpuPathAt(month);
+
+  if (kind === "quota") return [{kind: "flags", id: "etcd-quota", at: withoutLeadTime(date), words: {}, shortage}];
+  if (kind === "account") return []; // A single increase request covers all provider quotas.
   if (kind === "objects") return [{kind: "order", id: "objects", at: due, words: {}, shortage, path}];
   if (kind === "limits") {
-    const words = {isSplit: limitRowOf(shortage.reason, catalog).mend === "clusters"};
-    return [{kind: "limit", at: on(date), words, shortage}];
+    const params = {isSplit: limitRowOf(shortage.reason, catalog).mend === "clusters"};
+    return [{kind: "limit", at: withoutLeadTime(date), words: params, shortage}];
   }
+
   if (kind === "management") {
-    const added = ahead.rises.filter((rise) => rise.month === month);
+    const added = forecast.rises.filter((rise) => rise.month === month);
     const places = growth.scenario.regions.length > 1 && added.map(({region}) => region);
-    const isFirst = isDueOnDelivery(shortage, ahead) && ahead.rises[0]?.month === month;
-    const all = plan.management.clusters;
-    const words = {
-      more: sum(added, ({from, to}) => to - from) || all - 1,
+    const isFirst = isDueOnDelivery(shortage, forecast) && forecast.rises[0]?.month === month;
+    const totalClusters = plan.management.clusters;
+    const params = {
+      more: sum(added, ({from, to}) => to - from) || totalClusters - 1,
       places,
-      all,
+      all: totalClusters,
       now: months[0]?.plan.management.clusters
     };
     const id = isFirst ? "first-management-clusters" : "management-clusters";
     return [
-      {kind: "management-clusters", id, at: on(date), words, shortage, path: `growth.${month}.management.clusters`}
+      {
+        kind: "management-clusters",
+        id,
+        at: withoutLeadTime(date),
+        words: params,
+        shortage,
+        path: `growth.${month}.management.clusters`
+      }
     ];
   }
-  const changes = createHeadroomSearch(ahead).supplies.hardware.find((supply) => supply.month === month)?.changes;
+
+  const changes = createHeadroomSearch(forecast).supplies.hardware.find(({since}) => since === month)?.changes;
   if (changes)
-    return changes.map(({own, what, of}): Task => {
-      const tier = own.role === "worker" ? "platform" : own.role;
-      const words = {
+    return changes.map(({own: pool, what, of: resourceId}): Task => {
+      const tier = pool.role === "worker" ? "platform" : pool.role;
+      const params = {
         what,
         machines: formatMessage(catalog, `machines/${tier}`),
-        resource: formatMessage(catalog, `own-hosts/${of}`)
+        resource: formatMessage(catalog, `own-hosts/${resourceId}`)
       };
       const isFirst = changes.length === 1 || shortage.reason === `machines/${tier}`;
-      return {kind: "order", id: "nodes", at: on(date), words, shortage: isFirst ? shortage : undefined};
+      return {
+        kind: "order",
+        id: "nodes",
+        at: withoutLeadTime(date),
+        words: params,
+        shortage: isFirst ? shortage : undefined
+      };
     });
+
   const isTooSmall =
-    hasKnownHosts(growth.scenario) && !purchases.some((one) => one.month === month && one.hosts.length);
+    hasKnownHosts(growth.scenario) && !purchases.some((purchase) => purchase.month === month && purchase.hosts.length);
   return isTooSmall ? [{kind: "order", id: "larger-hosts", at: due, words: {}, shortage, path}] : [];
 }
 
-/** Hosts that are added at the start are an order beside the room that is reserved. */
-function bought(purchase: GrowthPurchase, ahead: GrowthForecast, shortages: readonly Shortage[]): Task[] {
+/** Returns the tasks for a purchase. At the start, additional hosts are ordered separately from the reservation. */
+function purchaseTasks(purchase: GrowthPurchase, forecast: GrowthForecast, shortages: readonly Shortage[]): Task[] {
   const {month, reserved, hosts} = purchase;
-  const {growth, months, catalog} = ahead;
+  const {growth, months, catalog} = forecast;
   const {plan, fleet} = months[month] as GrowthMonth;
+
   const [first] = shortages;
-  const own = shortages.find(({kind}) => kind === "hardware");
-  const isForManagement = first?.kind === "management" && first.clusters >= (own?.clusters ?? 0);
-  const until = !month && ahead.money?.forGrowth && dateText(months[purchase.lastsTo]?.fleet.date ?? "");
-  const words = {clusters: fleet.clusters, date: dateText(fleet.date), isKnown: hasKnownHosts(growth.scenario), until};
+  const hardwareShortage = shortages.find(({kind}) => kind === "hardware");
+  const isForManagement = first?.kind === "management" && first.clusters >= (hardwareShortage?.clusters ?? 0);
+  const until = !month && forecast.money?.forGrowth && dateText(months[purchase.lastsTo]?.fleet.date ?? "");
+  const params = {clusters: fleet.clusters, date: dateText(fleet.date), isKnown: hasKnownHosts(growth.scenario), until};
+
   const task = (kind: "order" | "reserve", what: string, shortage?: Shortage): Task => {
     const id = shortage || !month ? kind : "renewal";
-    return {kind, id, at: purchase, words: {...words, what}, shortage, path: pathAt(month)};
+    return {kind, id, at: purchase, words: {...params, what}, shortage, path: vcpuPathAt(month)};
   };
-  const shortage = isForManagement ? first : own;
+
+  const shortage = isForManagement ? first : hardwareShortage;
   const kind = reserved && !hosts.length ? "reserve" : "order";
   if (month || !reserved) return [task(kind, purchaseWords(purchase, catalog), shortage)];
+
   const what = purchaseWords({...purchase, hosts: []}, catalog);
-  const lasts = !words.isKnown && purchase.lastsTo > 0 && dateText(months[purchase.lastsTo]?.fleet.date ?? "");
+  const coveredUntil = !params.isKnown && purchase.lastsTo > 0 && dateText(months[purchase.lastsTo]?.fleet.date ?? "");
   const fits = checkExistingHostFit(plan, catalog)?.fitsWithOneLost === true;
   const growthWords = describeReservedGrowth(purchase, months);
-  const room = {...task("reserve", what), words: {...words, ...growthWords, what, lasts, fits}};
-  return hosts.length ? [task("order", purchaseWords(purchase, catalog), shortage), room] : [room];
+  const reservation = {...task("reserve", what), words: {...params, ...growthWords, what, lasts: coveredUntil, fits}};
+  return hosts.length ? [task("order", purchaseWords(purchase, catalog), shortage), reservation] : [reservation];
 }
 
 /** Returns the placeholders that explain why the first reservation exceeds today's hardware, or none if it does not. */
@@ -308,56 +348,63 @@ function describeReservedGrowth({reserved, lastsTo}: GrowthPurchase, months: rea
   return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, laterManagers: Math.max(0, added)};
 }
 
-function flags({limits, growth}: GrowthForecast): Task[] {
-  const hasQuota = growth.scenario.ownNodes.etcdQuotaGiB !== undefined; // which is among what runs out
+function flagTasks({limits, growth}: GrowthForecast): Task[] {
+  const hasQuota = growth.scenario.ownNodes.etcdQuotaGiB !== undefined; // A known quota is reported as a shortage.
   const first = least(
     limits.flatMap(({id, unset}) => (unset && !(id === "etcd-db" && hasQuota) ? [{id, ...unset}] : [])),
     ({month}) => month
   );
   if (!first?.limit.withoutFlags) return [];
   const path = `growth.${first.month}.limits.${first.id}.withoutFlags.utilisation`;
-  return [{kind: "flags", at: on(first.date), words: {use: limitUsed(first.limit.withoutFlags)}, path}];
+  return [{kind: "flags", at: withoutLeadTime(first.date), words: {use: limitUsed(first.limit.withoutFlags)}, path}];
 }
 
-function quota({code, date, message}: GrowthForecast["warnings"][number]): Task[] {
-  return code === "quotas" ? [{kind: "quota", at: on(date), words: {request: message}}] : [];
+function quotaTasks({code, date, message}: GrowthForecast["warnings"][number]): Task[] {
+  return code === "quotas" ? [{kind: "quota", at: withoutLeadTime(date), words: {request: message}}] : [];
 }
 
-/** Small management clusters have none: all their pods run on the control plane. */
-function firstWorkers({months}: GrowthForecast): Task[] {
-  const then = months.find(({plan}) => plan.bill.some(({role}) => role === "platform"));
-  if (!then?.fleet.month) return [];
-  const {month, date, clusters} = then.fleet;
-  return [{kind: "management-clusters", id: "workers", at: on(date), words: {clusters}, path: pathAt(month)}];
+/** Returns the task to add the first workers to a small management cluster that began with only control plane nodes. */
+function firstWorkerTasks({months}: GrowthForecast): Task[] {
+  const firstMonth = months.find(({plan}) => plan.bill.some(({role}) => role === "platform"));
+  if (!firstMonth?.fleet.month) return [];
+  const {month, date, clusters} = firstMonth.fleet;
+  return [
+    {kind: "management-clusters", id: "workers", at: withoutLeadTime(date), words: {clusters}, path: vcpuPathAt(month)}
+  ];
 }
 
-/** Where somebody has said who goes first, or environments say it. */
-function upgrades({months: [now], catalog}: GrowthForecast): Task[] {
-  const isAsked = now && (now.plan.management.environments || now.plan.scenario.upgradeFirst !== "auto");
-  const steps = isAsked && upgradeSteps(now.plan, catalog).join(", then ");
-  return steps ? [{kind: "version", id: "upgrade-order", at: on(now.fleet.date), words: {steps}}] : [];
+/** Returns the task that states the upgrade order, if the user chose one or the environments imply one. */
+function upgradeOrderTasks({months: [now], catalog}: GrowthForecast): Task[] {
+  const hasUpgradeOrder = now && (now.plan.management.environments || now.plan.scenario.upgradeFirst !== "auto");
+  const steps = hasUpgradeOrder && upgradeSteps(now.plan, catalog).join(", then ");
+  return steps ? [{kind: "version", id: "upgrade-order", at: withoutLeadTime(now.fleet.date), words: {steps}}] : [];
 }
 
-function versions({growth, months}: GrowthForecast, catalog: Catalog): Task[] {
-  const ends = contractEnd(growth.scenario, catalog);
-  if (!ends?.endsOn || ends.endsOn > (months.at(-1)?.fleet.date ?? "")) return [];
-  const date = `${ends.endsOn}-01`;
-  const words = {provider: ends.name, release: ends.endsWith, month: monthText(date), contract: ends.id};
-  return [{kind: "version", at: on(date), words}];
+function contractEndTasks({growth, months}: GrowthForecast, catalog: Catalog): Task[] {
+  const contract = contractEnd(growth.scenario, catalog);
+  if (!contract?.endsOn || contract.endsOn > (months.at(-1)?.fleet.date ?? "")) return [];
+  const date = `${contract.endsOn}-01`;
+  const params = {provider: contract.name, release: contract.endsWith, month: monthText(date), contract: contract.id};
+  return [{kind: "version", at: withoutLeadTime(date), words: params}];
 }
 
-export type Ahead = NonNullable<ReturnType<typeof summarizeGrowth>>;
+/** The parts of a growth forecast that are included in an exported plan. */
+export interface Ahead {
+  readonly outlook: Outlook;
+  readonly actions: readonly Action[];
+  readonly room: Room;
+}
 
-/** What a plan says of its years, where the scenario says how its fleet grows. */
-export function summarizeGrowth(scenario: Scenario, catalog: Catalog, today: string) {
+/** Returns the outlook, action plan and headroom of a scenario, or `undefined` if it does not specify any growth. */
+export function summarizeGrowth(scenario: Scenario, catalog: Catalog, today: string): Ahead | undefined {
   if (!isGrowing(scenario)) return undefined;
-  const ahead = forecastGrowth(scenario, catalog, today);
+  const forecast = forecastGrowth(scenario, catalog, today);
   return defineLazyProperties(
     {},
     {
-      outlook: () => outlookOf(ahead, catalog),
-      actions: () => scheduleActions(ahead, catalog),
-      room: () => forecastHeadroom(ahead)
+      outlook: () => outlookOf(forecast, catalog),
+      actions: () => scheduleActions(forecast, catalog),
+      room: () => forecastHeadroom(forecast)
     }
   );
 }

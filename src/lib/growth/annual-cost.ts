@@ -1,4 +1,4 @@
-/** Splits the TCO of a forecast into calendar years. */
+// Splits the TCO of a forecast into calendar years.
 
 import {groups, sum} from "d3-array";
 import type {AddedPurchase} from "../bom/bom.js";
@@ -13,16 +13,18 @@ import {describePaymentPeriod} from "./purchases.js";
 
 /** The parts of the TCO. `later` is for servers and commitments that are paid for after the start. */
 export const tcoParts = ["upfront", "later", "recurring", "depreciation"] as const;
+/** The name of one part of the TCO. */
 export type TcoPart = (typeof tcoParts)[number];
 
+/** The cost of one calendar year in USD, split into the parts of the TCO. */
 export interface CostYear extends Readonly<Record<TcoPart, number>> {
-  /** "2027", or "Apr–Dec 2027" for part of a year. */
+  /** The name of the period, such as "2027", or "Apr–Dec 2027" for part of a year. */
   readonly name: string;
   /** The number of workload clusters in the last month of the period. */
   readonly clusters: number;
 }
 
-/** All amounts are in USD. */
+/** The cost of a forecast by calendar year. All amounts are in USD. */
 export interface CostForecast {
   readonly money: Money;
   readonly years: readonly CostYear[];
@@ -31,15 +33,17 @@ export interface CostForecast {
   readonly residualValue: number;
 }
 
-/** Returns the cost of each calendar year, or `undefined` without prices. The first year includes the upfront payment. */
+/**
+ * Returns the cost of each calendar year, or `undefined` without prices. The first year includes the upfront payment.
+ */
 export function forecastCost({months, payments, money, catalog}: GrowthForecast): CostForecast | undefined {
   if (!money) return undefined;
 
-  const paidMonths = new Map(groups(months.slice(0, -1), ({fleet}) => yearOf(fleet.date)));
+  const paidMonths = new Map(groups(months.slice(0, -1), ({fleet}) => getYear(fleet.date)));
   const years = payments.slice(1).map((payment, index): CostYear => {
-    const inYear = paidMonths.get(yearOf(payment.from)) ?? [];
+    const inYear = paidMonths.get(getYear(payment.from)) ?? [];
     return {
-      name: payment.months === MONTHS_PER_YEAR ? yearOf(payment.from) : describePaymentPeriod(payment),
+      name: payment.months === MONTHS_PER_YEAR ? getYear(payment.from) : describePaymentPeriod(payment),
       clusters: inYear.at(-1)?.fleet.clusters ?? 0,
       upfront: index === 0 ? money.atStart : 0,
       later: payment.bought + payment.renewed,
@@ -57,31 +61,32 @@ export function forecastCost({months, payments, money, catalog}: GrowthForecast)
   };
 }
 
-const yearOf = (date: string): string => date.slice(0, 4);
+const getYear = (date: string): string => date.slice(0, 4);
 
-/** Whole amounts in the display currency. */
+/** The yearly amounts of one cost and their total, in whole units of the display currency. */
 export interface AnnualAmounts {
   readonly years: readonly number[];
   readonly total: number;
 }
 
+/** The rounded yearly amounts of each part of the TCO, and of the TCO itself. */
 export type AnnualCosts = Readonly<Record<TcoPart | "tco", AnnualAmounts>>;
 
 /**
- * Converts the years to whole amounts in a currency. The years add up to each total, and the parts add up to the TCO. Recurring
- * payments absorb the rounding, so that the other totals equal the key figures.
+ * Converts the years to whole amounts in a currency. The years add up to each total, and the parts add up to the TCO.
+ * Recurring payments absorb the rounding, so that the other totals equal the key figures.
  */
 export function roundAnnualCosts({money, years}: CostForecast, {rate}: Currency): AnnualCosts {
-  const spread = (part: TcoPart, total: number): AnnualAmounts => {
+  const roundPart = (part: TcoPart, total: number): AnnualAmounts => {
     const amounts = years.map((year) => year[part] * rate);
     return {years: roundToTotal(amounts, total), total};
   };
 
   const tco = Math.round(money.tco * rate);
-  const upfront = spread("upfront", Math.round(money.atStart * rate));
-  const later = spread("later", Math.round(money.later * rate));
-  const depreciation = spread("depreciation", Math.round(roundDepreciation(money) * rate));
-  const recurring = spread("recurring", tco - upfront.total - later.total - depreciation.total);
+  const upfront = roundPart("upfront", Math.round(money.atStart * rate));
+  const later = roundPart("later", Math.round(money.later * rate));
+  const depreciation = roundPart("depreciation", Math.round(roundDepreciation(money) * rate));
+  const recurring = roundPart("recurring", tco - upfront.total - later.total - depreciation.total);
 
   const parts = [upfront, later, recurring, depreciation];
   const totals = years.map((_, index) => sum(parts, (part) => part.years[index]));

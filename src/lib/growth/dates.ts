@@ -1,9 +1,11 @@
+// Adds, compares and formats the ISO dates of a forecast. All dates are in UTC.
+
 import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
 import {dayText, monthText} from "../text/dates.js";
 
 const DAY_MS = 86_400_000;
 
-/** A day that the month lacks becomes its last one. */
+/** Adds calendar months to an ISO date. If the target month is too short, the result is its last day. */
 export function addMonths(date: string, months: number): string {
   const [year = 0, month = 1, day = 1] = date.split("-").map(Number);
   const lastDay = new Date(Date.UTC(year, month + months, 0)).getUTCDate();
@@ -11,14 +13,14 @@ export function addMonths(date: string, months: number): string {
 }
 
 export function addDays(date: string, days: number): string {
-  return new Date(timeOf(date) + days * DAY_MS).toISOString().slice(0, 10);
+  return new Date(toEpochMs(date) + days * DAY_MS).toISOString().slice(0, 10);
 }
 
 export function daysBetween(from: string, to: string): number {
-  return (timeOf(to) - timeOf(from)) / DAY_MS;
+  return (toEpochMs(to) - toEpochMs(from)) / DAY_MS;
 }
 
-/** Whole months from one day to another, the last one counted as soon as it begins. */
+/** Returns the number of months from `from` to `date`, counting a partial month as a whole one. */
 export function monthsUntil(date: string, from: string): number {
   const [year = 0, month = 0, day = 0] = date.split("-").map(Number);
   const [fromYear = 0, fromMonth = 0, fromDay = 0] = from.split("-").map(Number);
@@ -34,7 +36,7 @@ export function dateText(date: string): string {
   return date.endsWith("-01") ? monthText(date) : dayText(date);
 }
 
-function timeOf(date: string): number {
+function toEpochMs(date: string): number {
   return Date.parse(`${date}T00:00:00Z`);
 }
 

@@ -1,11 +1,13 @@
-/** Computes the depreciation of existing hosts, which belongs in the TCO although nothing is paid for it. */
+// Computes the depreciation of existing hosts, which belongs in the TCO although nothing is paid for it.
 
 import {mean, min, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {ownHostsIn} from "../cost/existing-hosts.js";
 import type {Plan} from "../plan/plan.js";
 
-/** Returns one month's depreciation, in USD, of the existing hosts that a plan uses. It is 0 for clouds and new servers. */
+/**
+ * Returns one month's depreciation, in USD, of the existing hosts that a plan uses. It is 0 for clouds and new servers.
+ */
 export function monthlyDepreciation(plan: Plan, catalog: Catalog): number {
   const {cost, scenario} = plan;
   if (cost?.priceBook !== "onprem" || scenario.hosts !== "existing") return 0;
@@ -17,7 +19,10 @@ export function monthlyDepreciation(plan: Plan, catalog: Catalog): number {
   return hardware * shareOnExistingHosts(plan, catalog);
 }
 
-/** Returns the fraction of the load that fits on the existing hosts. Hosts added for the rest are purchases and count in full. */
+/**
+ * Returns the fraction of the load that fits on the existing hosts. Hosts added for the rest are purchases and count in
+ * full.
+ */
 function shareOnExistingHosts(plan: Plan, catalog: Catalog): number {
   const shares = ownHostsIn(plan, catalog).map(({uses}) => {
     const fitting = uses.filter(({used}) => used > 0).map(({used, capacity}) => Math.max(0, capacity) / used);

@@ -1,80 +1,123 @@
+// Checks whether the nodes of a running management cluster are large enough for its fleet, and recommends changes.
+
 import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {ruleRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {lacks, nodesNeeded, nodesWords} from "../plan/capacity.js";
+import {lacks, type NodeUpgrade, nodesNeeded, nodesWords} from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
 import {fields, type Scenario} from "../scenario/fields.js";
 import {type Limit, limitUsed, tightFrom} from "../sizing/base/limits.js";
 import {ownNodesOf} from "../sizing/nodes/existing-nodes.js";
 import {formatPercent} from "../text/format.js";
 import {dateText} from "./dates.js";
-import {type Room, roomNow} from "./headroom/table.js";
+import {type Room, type RoomRow, roomNow} from "./headroom/table.js";
 
-/** Two sets of nodes in words, without the role in which they are alike. */
-export function nodesApart(a: Scenario["ownNodes"], b: Scenario["ownNodes"], texts: Pick<Catalog, "sentences">) {
-  const words = (without: object) => [a, b].map((nodes) => formatMessage(texts, "nodes-of", {...nodes, ...without}));
-  const [workers, controlPlanes] = [words({controlPlanes: 0}), words({workers: 0})];
-  const apart = [workers, controlPlanes].filter(([one, other]) => one !== other);
-  return apart.length === 1 && apart[0]?.every(Boolean) ? apart[0] : words({});
+/** Describes two node configurations for comparison, leaving out a role if it is the same in both. */
+export function nodesApart(
+  a: Scenario["ownNodes"],
+  b: Scenario["ownNodes"],
+  texts: Pick<Catalog, "sentences">
+): string[] {
+  const describeBoth = (overrides: object) =>
+    [a, b].map((nodes) => formatMessage(texts, "nodes-of", {...nodes, ...overrides}));
+  const workers = describeBoth({controlPlanes: 0});
+  const controlPlanes = describeBoth({workers: 0});
+  const differing = [workers, controlPlanes].filter(([first, second]) => first !== second);
+  return differing.length === 1 && differing[0]?.every(Boolean) ? differing[0] : describeBoth({});
 }
 
-function ofOwnQuota({limits}: Plan) {
-  const {capacity = 0, withoutFlags: own} = limits.find(({id}) => id === "etcd-db") ?? {};
-  return own && own.capacity < capacity ? own : undefined;
-}
-
-/** What comes before the nodes: an etcd beyond the alarm of a quota that can rise; "" where it has room. */
-export function quotaWords(plan: Plan, catalog: Catalog): string {
-  const own = ofOwnQuota(plan);
-  if (own?.status !== "over") return "";
-  const share = (own.utilisation * ruleRow(catalog, "quota-alarm").value) / 100;
-  return `${formatMessage(catalog, "nodes/quota", {share: formatPercent(share)})} `;
+/** Returns the usage of the running etcd's quota if the plan would raise it, or else `undefined`. */
+function findRaisableEtcdQuota({limits}: Plan): Limit["withoutFlags"] {
+  const {capacity = 0, withoutFlags} = limits.find(({id}) => id === "etcd-db") ?? {};
+  return withoutFlags && withoutFlags.capacity < capacity ? withoutFlags : undefined;
 }
 
 /**
- * How many clusters of a plan's kind the nodes of its scenario carry, by the rows of its room. A quota of etcd that can rise
- * is no matter of the nodes, and is told apart.
- *
- * @param room of a fleet that grows: it then says until when they are enough
+ * Returns a warning, with a trailing space, if etcd exceeds the alarm level of a quota that can be raised, or else "".
  */
-export function nodesVerdict(plan: Plan, catalog: Catalog, {rows}: Room = roomNow(plan.scenario, catalog)) {
-  const quota = ofOwnQuota(plan) && rows.find(({id}) => id === "etcd-db");
-  const first = rows.find((row) => row !== quota && row.clusters !== null);
-  const [clusters, wanted] = [first?.clusters ?? fields.clusters.max, plan.scenario.clusters];
-  const enough = clusters >= wanted;
-  const until = (enough && first?.runsOut) || undefined;
-  const nodes = sum(ownNodesOf(plan.scenario), (size) => size.nodes);
-  const before = quota?.clusters ?? clusters;
+export function quotaWords(plan: Plan, catalog: Catalog): string {
+  const quota = findRaisableEtcdQuota(plan);
+  if (quota?.status !== "over") return "";
+  const share = (quota.utilisation * ruleRow(catalog, "quota-alarm").value) / 100;
+  return `${formatMessage(catalog, "nodes/quota", {share: formatPercent(share)})} `;
+}
+
+/** The result of checking a running management cluster's nodes against its fleet. */
+export interface ExistingNodeVerdict {
+  readonly enough: boolean;
+  /** The number of workload clusters that the nodes support. */
+  readonly clusters: number;
+  /** The date on which the nodes run out, or `undefined` if they are already too small or last through the forecast. */
+  readonly until: string | undefined;
+  readonly sentence: string;
+  readonly room: readonly RoomRow[];
+}
+
+/**
+ * Checks how many workload clusters a scenario's existing nodes support. An etcd quota that can be raised does not
+ * depend on the nodes, so it is reported separately. Pass a forecast's headroom to also get the date on which they run
+ * out.
+ */
+export function nodesVerdict(
+  plan: Plan,
+  catalog: Catalog,
+  {rows}: Room = roomNow(plan.scenario, catalog)
+): ExistingNodeVerdict {
+  const quota = findRaisableEtcdQuota(plan) && rows.find(({id}) => id === "etcd-db");
+  const bottleneck = rows.find((row) => row !== quota && row.clusters !== null);
+  const clusters = bottleneck?.clusters ?? fields.clusters.max;
+  const required = plan.scenario.clusters;
+  const enough = clusters >= required;
+  const until = (enough && bottleneck?.runsOut) || undefined;
+
+  const nodes = sum(ownNodesOf(plan.scenario), (pool) => pool.nodes);
+  const quotaCapacity = quota?.clusters ?? clusters;
   const sentence = formatMessage(catalog, `nodes/${enough ? "enough" : "short"}`, {
-    ...{nodes, clusters, wanted, until: until && dateText(until), first: first?.name, isSeveral: nodes > 1},
+    nodes,
+    clusters,
+    wanted: required,
+    until: until && dateText(until),
+    first: bottleneck?.name,
+    isSeveral: nodes > 1,
     free: plan.scenario.headroomPercent,
-    quota: before >= wanted && before < clusters && before
+    quota: quotaCapacity >= required && quotaCapacity < clusters && quotaCapacity
   });
   return {enough, clusters, until, sentence: quotaWords(plan, catalog) + sentence, room: rows};
 }
 
 /**
- * The nodes that carry a plan's fleet, and on which no limit that was measured is tight: further workers, or a control plane
- * that grows by halves of what it has.
+ * Recommends node changes so that a running cluster supports its fleet and no measured limit is near. It adds workers,
+ * or enlarges the control plane nodes in steps of half their current size.
  */
-export function nodeChanges(plan: Plan, limits: readonly Limit[], catalog: Catalog) {
+export function nodeChanges(
+  plan: Plan,
+  limits: readonly Limit[],
+  catalog: Catalog
+): Pick<NodeUpgrade, "needed" | "what" | "why">[] {
   const nodes = ownNodesOf(plan.scenario);
   const changes = new Map(
-    nodesNeeded(nodes, plan, catalog).map(({needed, why, own}) => [own.role, {own, needed, why}])
+    nodesNeeded(nodes, plan, catalog).map(({needed, why, own: pool}) => [pool.role, {own: pool, needed, why}])
   );
-  for (const {nodes: where, of, limit: id} of lacks) {
-    const limit = limits.find((one) => one.id === id && one.status !== "ok");
-    const own = nodes.find(({role}) => (role === "worker") === (where === "others"));
-    if (!limit || !own) continue;
-    const times = limit.utilisation / tightFrom(plan.scenario, catalog);
-    const [key, least] =
-      own.role === "worker"
-        ? (["nodes", Math.floor(Math.max(1, own.nodes - 1) * times) + 2] as const)
-        : ([of, Math.ceil((own[of] * (Math.floor(2 * times) + 1)) / 2)] as const);
-    const needed = changes.get(own.role)?.needed ?? own;
+
+  for (const {nodes: poolName, of: resource, limit: id} of lacks) {
+    const limit = limits.find((candidate) => candidate.id === id && candidate.status !== "ok");
+    const pool = nodes.find(({role}) => (role === "worker") === (poolName === "others"));
+    if (!limit || !pool) continue;
+
+    const scaleFactor = limit.utilisation / tightFrom(plan.scenario, catalog);
+    const [key, minimum] =
+      pool.role === "worker"
+        ? (["nodes", Math.floor(Math.max(1, pool.nodes - 1) * scaleFactor) + 2] as const)
+        : ([resource, Math.ceil((pool[resource] * (Math.floor(2 * scaleFactor) + 1)) / 2)] as const);
+    const needed = changes.get(pool.role)?.needed ?? pool;
     const why = formatMessage(catalog, "nodes/tight", {use: limitUsed(limit), share: formatPercent(limit.utilisation)});
-    if (least > needed[key]) changes.set(own.role, {own, needed: {...needed, [key]: least}, why});
+    if (minimum > needed[key]) changes.set(pool.role, {own: pool, needed: {...needed, [key]: minimum}, why});
   }
-  return Array.from(changes.values(), ({own, needed, why}) => ({needed, what: nodesWords(own, needed, catalog), why}));
+
+  return Array.from(changes.values(), ({own: pool, needed, why}) => ({
+    needed,
+    what: nodesWords(pool, needed, catalog),
+    why
+  }));
 }

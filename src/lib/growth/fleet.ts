@@ -1,3 +1,5 @@
+// Resolves a scenario's growth settings, and projects the fleet's size and order deadlines for each month.
+
 import type {Catalog} from "../catalog/tables.js";
 import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
 import type {ClusterClass, Milestone} from "../scenario/field-kinds.js";
@@ -7,33 +9,51 @@ import {completeScenario} from "../scenario/scenario.js";
 import {scaleScenario} from "../sizing/placement/placement.js";
 import {addDays, addMonths, daysBetween, firstOfNextMonth, monthsUntil} from "./dates.js";
 
-/** What a scenario's growth comes to; `step` is for how many months a purchase is made. */
+/**
+ * A scenario's growth fields with defaults and shortcuts resolved. `step` is the number of months a purchase covers.
+ */
 export type GrowthSettings = Pick<Scenario, Exclude<GrowthKey, "startsOnDelivery">> & {
   readonly clustersPercent: number;
   readonly step: number;
 };
 
+/** Everything that is needed to project a fleet: the scenario, its resolved growth settings and the dates. */
 export interface Growth {
   readonly scenario: Scenario;
-  /** ISO date, UTC, of month 0. */
+  /** The ISO date of month 0, in UTC. */
   readonly start: string;
-  /** ISO date: orders that were due before are late. */
+  /** Today's ISO date. An order that was due before it is late. */
   readonly today: string;
   readonly settings: GrowthSettings;
-  /** Whether nobody said how the fleet grows. */
+  /** Whether the default growth rate is used because the scenario specifies none. */
   readonly isAssumed: boolean;
 }
 
-/** @param today ISO date from the caller, as the model has no clock */
+/**
+ * Resolves the start date, planning horizon and growth model of a scenario.
+ *
+ * @param today the current ISO date, which the caller supplies because the model has no clock
+ */
 export function resolveGrowthSettings(scenario: Scenario, today: string): Growth {
-  const start = scenario.start === "auto" ? firstOfNextMonth(readyOn(scenario, today)) : scenario.start;
+  const start = scenario.start === "auto" ? firstOfNextMonth(findEarliestStart(scenario, today)) : scenario.start;
   const {clusters, to, by, growthPercent, mode, per, machinesPercent, clustersNumber, machinesNumber} = scenario;
   const {milestones, leadMonths, leadDays, purchaseMonths: step} = scenario;
   const clustersPercent = scenario.clustersPercent === "auto" ? ASSUMED_PERCENT : scenario.clustersPercent;
   const months = by === "none" ? scenario.horizon : Math.max(1, monthsUntil(by, start));
+
   const settings: GrowthSettings = {
-    ...{start: scenario.start, mode, per, clustersPercent, machinesPercent, clustersNumber, machinesNumber, milestones},
-    ...{horizon: Math.min(MOST_MONTHS, months), leadMonths, leadDays, step},
+    start: scenario.start,
+    mode,
+    per,
+    clustersPercent,
+    machinesPercent,
+    clustersNumber,
+    machinesNumber,
+    milestones,
+    horizon: Math.min(MOST_MONTHS, months),
+    leadMonths,
+    leadDays,
+    step,
     ...(to !== "none"
       ? {mode: "linear", per: "month", clustersNumber: (to - clusters) / months, machinesNumber: "auto"}
       : growthPercent !== "auto" && {mode: "compound", per: "year", clustersPercent: growthPercent})
@@ -46,154 +66,178 @@ export function withStartPinned(input: ScenarioInput, catalog: Catalog, today: s
   return {...input, start: resolveGrowthSettings(completeScenario(input, catalog), today).start};
 }
 
-/** The day on which servers are there that are ordered today; in a cloud nothing has a lead time. */
-export const arrivalOf = ({priceBook, leadMonths, leadDays}: Scenario, today: string) =>
-  priceBook === "onprem" ? addDays(addMonths(today, leadMonths), leadDays) : today;
-
-/** Nothing runs before its servers. Who names days counts from today, and has the growth until then in the first order. */
-function readyOn(scenario: Scenario, today: string): string {
-  const {startsOnDelivery, hosts, ownNodes, to, mode} = scenario;
-  const namesDays = to !== "none" || mode === "milestones";
-  const waits = startsOnDelivery && hosts === "new" && !namesDays && !Object.keys(ownNodes).length;
-  return waits ? arrivalOf(scenario, today) : today;
+/** Returns the ISO date on which hardware arrives if it is ordered today. Cloud instances have no lead time. */
+export function arrivalOf({priceBook, leadMonths, leadDays}: Scenario, today: string): string {
+  return priceBook === "onprem" ? addDays(addMonths(today, leadMonths), leadDays) : today;
 }
 
+/**
+ * Returns the earliest date on which the fleet can start, which is after delivery if servers are bought. A scenario
+ * with target dates counts from today instead, and its first order covers the growth until delivery.
+ */
+function findEarliestStart(scenario: Scenario, today: string): string {
+  const {startsOnDelivery, hosts, ownNodes, to, mode} = scenario;
+  const hasTargetDates = to !== "none" || mode === "milestones";
+  const waitsForDelivery = startsOnDelivery && hosts === "new" && !hasTargetDates && !Object.keys(ownNodes).length;
+  return waitsForDelivery ? arrivalOf(scenario, today) : today;
+}
+
+/** The longest planning horizon, in months. */
 export const MOST_MONTHS = fields.horizon.max;
 
-/** The field by which a scenario says how its fleet grows; undefined where growth is only assumed. */
-export const grownBy = (input: ScenarioInput) =>
+/** Returns the field with which a scenario specifies its growth, or `undefined` if the default growth is assumed. */
+export const grownBy = (input: ScenarioInput): "to" | "growthPercent" | "mode" | "clustersPercent" | undefined =>
   (["to", "growthPercent", "mode", "clustersPercent"] as const).find(
     (key) => input[key] !== undefined && input[key] !== fields[key].default
   );
 
-export const isGrowing = (input: ScenarioInput) => grownBy(input) !== undefined;
+/** Returns whether a scenario specifies its own growth instead of relying on the default rate. */
+export const isGrowing = (input: ScenarioInput): boolean => grownBy(input) !== undefined;
 
-/** A fleet that nobody gave a size has that of its first milestone, and is planned from then on if that lies ahead. */
+/**
+ * Gives a scenario without a fleet size the size of its first milestone, and starts it there if that is in the future.
+ */
 export function fromFirstMilestone(input: ScenarioInput, today: string): ScenarioInput {
   const {mode, start = "auto", milestones: [first] = []} = input;
   if (mode !== "milestones" || !first || input.clusters !== undefined || input.classes?.length) return input;
   const {date, clusters, machines} = first;
-  const isAhead = start === "auto" && date > firstOfNextMonth(today);
-  return {...input, clusters, ...(machines && {machines}), ...(isAhead && {start: date})};
+  const isInFuture = start === "auto" && date > firstOfNextMonth(today);
+  return {...input, clusters, ...(machines && {machines}), ...(isInFuture && {start: date})};
 }
 
+/** The projected size of the fleet in one month of a forecast. */
 export interface MonthlyFleet {
   readonly month: number;
   readonly date: string;
   readonly clusters: number;
   readonly machines: number;
-  /** Its classes; empty where all clusters are alike. */
+  /** The fleet's cluster profiles. The list is empty if all clusters have the same size. */
   readonly classes: readonly ClusterClass[];
-  /** Whether the growth asks for less or more than a fleet may have, so that the nearest number is planned. */
+  /** Whether the projection was outside the supported fleet sizes and was clamped to the nearest one. */
   readonly bounded: boolean;
 }
 
-/** Clusters and machines as the growth gives them, before they are whole; no machines where they follow the clusters. */
-interface Wanted {
+/** The projected fleet size before rounding. `machines` is `undefined` if machines grow in proportion to clusters. */
+interface Projection {
   readonly clusters: number;
   readonly machines?: number | undefined;
 }
 
 /**
- * The fleet so many months after the start, rounded half up. By a rate r it is `base × (1 + r)^periods`, by a number a
- * `base + a × periods`. Between milestones it changes by the same number each day: milestones have dates, and months
- * are of uneven length. Before the first milestone it comes from the scenario's fleet on the start date, unless a
- * milestone lies there or before; after the last one it stays.
+ * Projects the fleet a number of months after the start, rounded to whole clusters and machines.
+ *
+ * Compound growth is `base × (1 + rate)^periods`, and linear growth is `base + increment × periods`. Milestones are
+ * interpolated by day, because months differ in length. The scenario's own fleet is the first point, unless a milestone
+ * is on or before the start date. After the last milestone, the fleet stays the same.
  */
 export function fleetAtMonth(month: number, growth: Growth): MonthlyFleet {
   const date = addMonths(growth.start, month);
-  const wanted = wantedAt(month, date, growth);
-  const clusters = within(fields.clusters, Math.round(wanted.clusters));
-  const followed = scaleScenario(growth.scenario, clusters);
-  const asked = wanted.machines === undefined ? followed.machines : Math.round(wanted.machines);
-  const machines = within({min: clusters, max: fields.machines.max}, asked);
+  const projection = projectFleet(month, date, growth);
+  const clusters = clamp(fields.clusters, Math.round(projection.clusters));
+  const proportional = scaleScenario(growth.scenario, clusters);
+  const projectedMachines = projection.machines === undefined ? proportional.machines : Math.round(projection.machines);
+  const machines = clamp({min: clusters, max: fields.machines.max}, projectedMachines);
+
   return {
     month,
     date,
     clusters,
     machines,
-    classes: classesOf(growth.scenario, followed, {clusters, machines}),
-    bounded: clusters !== Math.round(wanted.clusters) || machines !== asked || machinesAreCut(growth, wanted, followed)
+    classes: selectProfiles(growth.scenario, proportional, {clusters, machines}),
+    bounded:
+      clusters !== Math.round(projection.clusters) ||
+      machines !== projectedMachines ||
+      exceedsMaxMachines(growth, projection, proportional)
   };
 }
 
+/** Returns whether a fleet has no more clusters and no more machines than another. */
 export function isNoLarger(fleet: Pick<MonthlyFleet, "clusters" | "machines">, other: typeof fleet): boolean {
   return fleet.clusters <= other.clusters && fleet.machines <= other.machines;
 }
 
+/** The scenario fields that change as a fleet grows. */
 export type FleetSize = Pick<MonthlyFleet, "clusters" | "machines" | "classes">;
 
+/** Returns a copy of a scenario with another fleet size. */
 export function scenarioAt(scenario: Scenario, {clusters, machines, classes}: FleetSize): Scenario {
   return {...scenario, clusters, machines, classes};
 }
 
-/** Classes hold where they add up to the fleet: at the scenario's own numbers, and where machines follow the clusters. */
-function classesOf(
+/** Returns the cluster profiles if they still add up to the fleet, and an empty list if machines grew separately. */
+function selectProfiles(
   scenario: Scenario,
-  followed: Scenario,
+  proportional: Scenario,
   {clusters, machines}: Pick<MonthlyFleet, "clusters" | "machines">
 ): readonly ClusterClass[] {
   if (clusters === scenario.clusters && machines === scenario.machines) return scenario.classes;
-  return machines === followed.machines ? followed.classes : [];
+  return machines === proportional.machines ? proportional.classes : [];
 }
 
-/** Whether machines that follow the clusters would be more than a fleet may have. */
-function machinesAreCut({scenario}: Growth, {machines}: Wanted, followed: Scenario): boolean {
+/** Returns whether machines that grow in proportion to clusters would exceed the supported maximum. */
+function exceedsMaxMachines({scenario}: Growth, {machines}: Projection, proportional: Scenario): boolean {
   const density = scenario.machines / scenario.clusters;
-  return machines === undefined && Math.round(density * followed.clusters) > fields.machines.max;
+  return machines === undefined && Math.round(density * proportional.clusters) > fields.machines.max;
 }
 
-function wantedAt(month: number, date: string, {scenario, start, settings}: Growth): Wanted {
+function projectFleet(month: number, date: string, {scenario, start, settings}: Growth): Projection {
   const {mode, per, clustersPercent, machinesPercent, clustersNumber, machinesNumber, milestones} = settings;
   const {clusters, machines} = scenario;
   const periods = month / (per === "year" ? MONTHS_PER_YEAR : 1);
-  if (mode === "milestones") return between(pointsOf(milestones, {date: start, clusters, machines}), date);
-  const grown = (base: number, change: number) =>
+  if (mode === "milestones")
+    return interpolateMilestones(withStartingPoint(milestones, {date: start, clusters, machines}), date);
+
+  const grow = (base: number, change: number) =>
     mode === "compound" ? base * (1 + change / 100) ** periods : base + change * periods;
-  const [more, moreMachines] =
+  const [clusterGrowth, machineGrowth] =
     mode === "compound" ? [clustersPercent, machinesPercent] : [clustersNumber, machinesNumber];
   return {
-    clusters: grown(clusters, more),
-    machines: moreMachines === "auto" ? undefined : grown(machines, moreMachines)
+    clusters: grow(clusters, clusterGrowth),
+    machines: machineGrowth === "auto" ? undefined : grow(machines, machineGrowth)
   };
 }
 
-function pointsOf(milestones: readonly Milestone[], fleet: Milestone): readonly Milestone[] {
+function withStartingPoint(milestones: readonly Milestone[], fleet: Milestone): readonly Milestone[] {
   const [first] = milestones;
   return first && first.date <= fleet.date ? milestones : [fleet, ...milestones];
 }
 
-/** The fleet of a day on the straight lines between points, which are sorted; the first holds before them, the last after. */
-function between(points: readonly Milestone[], date: string): Wanted {
-  const next = points.findIndex((point) => point.date > date);
-  const [from, to] = [points.at(next < 0 ? -1 : Math.max(0, next - 1)), points[Math.max(0, next)]];
-  if (!from || !to) throw new Error("the forecast has no milestones to interpolate");
-  if (next <= 0) return next < 0 ? from : to;
+/** Interpolates the fleet on a date between sorted milestones. Outside their range, the nearest milestone applies. */
+function interpolateMilestones(points: readonly Milestone[], date: string): Projection {
+  const first = points[0];
+  const last = points.at(-1);
+  if (!first || !last) throw new Error("the forecast has no milestones to interpolate");
+
+  const to = points.find((point) => point.date > date);
+  if (!to) return last;
+  const from = points[points.indexOf(to) - 1];
+  if (!from) return first;
+
   const share = daysBetween(from.date, date) / daysBetween(from.date, to.date);
-  const at = (a: number, b: number) => a + share * (b - a);
-  const machines = from.machines && to.machines && at(from.machines, to.machines);
-  return {clusters: at(from.clusters, to.clusters), machines};
+  const interpolate = (a: number, b: number) => a + share * (b - a);
+  const machines = from.machines && to.machines && interpolate(from.machines, to.machines);
+  return {clusters: interpolate(from.clusters, to.clusters), machines};
 }
 
-function within({min, max}: {readonly min: number; readonly max: number}, value: number): number {
+function clamp({min, max}: {readonly min: number; readonly max: number}, value: number): number {
   return Math.min(max, Math.max(min, value));
 }
 
-/** The last day to order what is needed by a date: so many calendar months earlier, and then so many days. */
+/** Returns the last day to order something that is needed on a date, subtracting first the months and then the days. */
 export function orderDate(date: string, {months, days}: {readonly months: number; readonly days: number}): string {
   return addDays(addMonths(date, -months), -days);
 }
 
-/** When something happens, and by when hardware for it must be ordered. */
+/** The date on which something is needed, and the last day to order hardware for it. */
 export interface Deadline {
   readonly month: number;
   readonly date: string;
-  /** The date less the lead time. */
+  /** The date minus the hardware lead time. */
   readonly orderBy: string;
   readonly late: boolean;
 }
 
-/** The deadline of what a fleet's month brings. In a cloud nothing has a lead time: it is started when it is needed. */
+/** Returns the order deadline for hardware that is needed in a month. Cloud instances have no lead time. */
 export function deadlineOf(
   {month, date}: Pick<MonthlyFleet, "month" | "date">,
   {settings, scenario, today}: Growth

@@ -1,5 +1,9 @@
+// Forecasts a growing fleet month by month. It projects each month's fleet, plans it, derives the orders that the plans
+// require, and adds up the payments.
+
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
+import type {TierId} from "../catalog/vocabulary.js";
 import {type Cost, paidOnce} from "../cost/cost.js";
 import {withServer} from "../cost/servers.js";
 import {sumOfCents} from "../engine/common-formulas.js";
@@ -20,6 +24,7 @@ import {limitRowOf} from "../sizing/base/context.js";
 import {sizeFleet} from "../sizing/fleet/size-fleet.js";
 import {dateText} from "./dates.js";
 import {
+  type Deadline,
   deadlineOf,
   type FleetSize,
   fleetAtMonth,
@@ -29,215 +34,317 @@ import {
   scenarioAt
 } from "./fleet.js";
 import {addedHosts, type GrowthMonth, type Held, ownedBy, ownedCosts, requiredInventory} from "./inventory.js";
-import {limitsAhead} from "./limits.js";
-import {moneyOf} from "./money.js";
-import {cashPlan, type GrowthPurchase, monthsAhead, type Order, ordersOf, purchasesOf} from "./purchases.js";
+import {type LimitAhead, limitsAhead} from "./limits.js";
+import {type Money, moneyOf} from "./money.js";
+import {
+  cashPlan,
+  type GrowthPurchase,
+  monthsAhead,
+  type Order,
+  ordersOf,
+  type Payment,
+  purchasesOf
+} from "./purchases.js";
 
-export type GrowthForecast = ReturnType<typeof forecastGrowth>;
+/** The plans, purchases and payments of a growing fleet. The properties from `limits` on are computed on first use. */
+export interface GrowthForecast {
+  readonly growth: Growth;
+  readonly catalog: Catalog;
+  /** The months from the start up to and including the planning horizon. */
+  readonly months: readonly GrowthMonth[];
+  /** Plans a fleet of any size with the forecast's settings and server model, and caches the result. */
+  readonly planOf: FleetPlanner;
+  readonly orders: readonly Order[];
+  /** The additions of management clusters, one per month and region. */
+  readonly rises: readonly RegionScaleOut[];
+  readonly purchases: readonly GrowthPurchase[];
+  readonly payments: readonly Payment[];
+  /** The headline costs, or `undefined` without prices. */
+  readonly money: Money | undefined;
+  readonly limits: readonly LimitAhead[];
+  readonly tiers: readonly ScaleTierChange[];
+  /** The first addition of management clusters, or `undefined` if there is none within the horizon. */
+  readonly moreManagers: FirstScaleOut | undefined;
+  readonly warnings: readonly ForecastWarning[];
+  readonly notices: readonly GrowthNotice[];
+}
 
-/** @param today ISO date, UTC */
-export function forecastGrowth(scenario: ScenarioInput, catalog: Catalog, today: string) {
+/** Returns the plan for a fleet of the given size. */
+type FleetPlanner = (fleet: FleetSize) => Plan;
+
+/** The deadline of a change whose hardware may have been ordered with an earlier purchase. */
+interface PurchaseDeadline extends Deadline {
+  /** The number of the purchase that provides the hardware, or `null` if existing capacity is enough. */
+  readonly purchase: number | null;
+}
+
+/** An increase in the number of management clusters in one region. */
+interface RegionScaleOut extends PurchaseDeadline {
+  readonly region: string;
+  readonly from: number;
+  readonly to: number;
+  /** The number of management clusters in all regions after the increase. */
+  readonly clusters: number;
+}
+
+/** A month in which the fleet enters another scale tier. */
+interface ScaleTierChange extends PurchaseDeadline {
+  readonly from: TierId;
+  readonly to: TierId;
+}
+
+/** The first increase in the number of management clusters, and its causes. */
+interface FirstScaleOut extends Deadline {
+  readonly from: number;
+  readonly to: number;
+  /** The IDs of the limits that would be exceeded without the increase. */
+  readonly limits: readonly string[];
+  /** A sentence that explains why the existing clusters cannot grow instead. It is empty if size is not a cause. */
+  readonly size: string;
+}
+
+/** A plan warning, and the first forecast month in which it appears. */
+interface ForecastWarning {
+  readonly code: string;
+  readonly message: string;
+  readonly month: number;
+  readonly date: string;
+}
+
+/**
+ * Forecasts a scenario from its start date to its planning horizon.
+ *
+ * @param today the current ISO date, in UTC
+ */
+export function forecastGrowth(scenario: ScenarioInput, catalog: Catalog, today: string): GrowthForecast {
   const growth = resolveGrowthSettings(completeScenario(scenario, catalog), today);
   return forecastThroughMonth(growth.settings.horizon, growth, catalog);
 }
 
-/** The first months of a growth, as if nothing came after them. */
-export function forecastThroughMonth(last: number, growth: Growth, catalog: Catalog) {
+/** Forecasts the months up to and including `last`, as if the planning horizon ended there. */
+export function forecastThroughMonth(last: number, growth: Growth, catalog: Catalog): GrowthForecast {
   const fleets = Array.from({length: last + 1}, (_, month) => fleetAtMonth(month, growth));
-  const planOf = createFleetPlanner(growth.scenario, catalog);
-  const plans = fleets.map((fleet) => planOf(fleet));
+  const planFleet = createFleetPlanner(growth.scenario, catalog);
+  const plans = fleets.map((fleet) => planFleet(fleet));
+
   const orders = ordersOf(
     fleets,
-    plans.map((one) => requiredInventory(one, catalog)),
+    plans.map((monthPlan) => requiredInventory(monthPlan, catalog)),
     growth
   );
-  const months = monthsOf(fleets, plans, orders, growth, catalog);
+  const months = buildMonths(fleets, plans, orders, growth, catalog);
   const purchases = purchasesOf(months, orders, growth, catalog);
   const payments = cashPlan(months);
-  const rises = managementRises(months, purchases, growth);
-  /** `horizon + 1` months, the start the first; `money` is undefined without prices. */
-  const known = {
+  const rises = findRegionScaleOuts(months, purchases, growth);
+
+  const eagerResults = {
     growth,
     catalog,
     months,
-    planOf,
+    planOf: planFleet,
     orders,
     rises,
     purchases,
     payments,
     money: moneyOf(months, payments, catalog)
   };
-  return defineLazyProperties(known, {
+  return defineLazyProperties(eagerResults, {
     limits: () => limitsAhead(months, growth, catalog),
-    tiers: () => tierChanges(months, purchases, growth),
+    tiers: () => findScaleTierChanges(months, purchases, growth),
     moreManagers: () => firstScaleOut(months, rises, growth, catalog),
-    warnings: () => warningsAhead(months, catalog),
+    warnings: () => collectWarnings(months, catalog),
     notices: () => growthNotices(months, growth, catalog)
   });
 }
 
-/** Sums are exact, in cents. */
-function monthsOf(
+/**
+ * Combines each month's fleet and plan with its cost and payments. Totals are summed in cents so that they are exact.
+ */
+function buildMonths(
   fleets: readonly MonthlyFleet[],
   plans: readonly Plan[],
   orders: readonly Order[],
   growth: Growth,
   catalog: Catalog
 ): GrowthMonth[] {
-  const ordered = new Map(orders.map(({month, months = monthsAhead(month, growth, false)}) => [month, months]));
-  const held = ownedCosts(
+  const monthsCovered = new Map(orders.map(({month, months = monthsAhead(month, growth, false)}) => [month, months]));
+  const commitmentCosts = ownedCosts(
     plans.map((planned, month) => ({
       fleet: planned.scenario,
       kept: [...ownedBy(planned.cost, growth.scenario, catalog.prices), ...addedHosts(planned, catalog)],
-      ahead: ordered.get(month) ?? 1
+      ahead: monthsCovered.get(month) ?? 1
     }))
   );
+
   const cents = {low: 0, plan: 0, high: 0};
   return fleets.flatMap((fleet, index) => {
-    const [plan, own] = [plans[index], held[index]];
-    if (!plan || !own) return [];
-    const cost = plan.cost && eachBound((bound) => plus(plan.cost?.month[bound] ?? 0, plus(own.idle, own.rounding)));
+    const plan = plans[index];
+    const commitments = commitmentCosts[index];
+    if (!plan || !commitments) return [];
+
+    const cost =
+      plan.cost &&
+      eachBound((bound) => addUsd(plan.cost?.month[bound] ?? 0, addUsd(commitments.idle, commitments.rounding)));
     const spent = cost && eachBound((bound) => cents[bound] / 100);
     for (const bound of bounds) cents[bound] += Math.round((cost?.[bound] ?? 0) * 100);
-    const paid = plan.cost && cost && paidIn(plan.cost, cost.plan, own, index === 0);
-    return [{fleet, plan, cost, idle: cost ? own.idle : 0, spent, paid, begun: own.begun}];
+    const paid = plan.cost && cost && computePayments(plan.cost, cost.plan, commitments, index === 0);
+    return [{fleet, plan, cost, idle: cost ? commitments.idle : 0, spent, paid, begun: commitments.begun}];
   });
 }
 
-/** On hosts that are there nothing is paid at once, and a month has a share in what they have cost. */
-function paidIn(planned: Cost, cost: number, {bought, renewed, share}: Held, isStart: boolean) {
-  const own = paidOnce(planned);
-  const before = planned.upfront.plan > own ? 0 : planned.month.plan - planned.eachMonth.plan;
-  return {bought: plus(bought, isStart ? own : 0), renewed, byMonth: sumOfCents.apply(cost, -share, -before)};
+/** Returns a month's payments. Depreciation of existing hosts is part of the month's cost, but it is not a payment. */
+function computePayments(planned: Cost, cost: number, {bought, renewed, share}: Held, isStart: boolean) {
+  const oneTimeCosts = paidOnce(planned);
+  const depreciation = planned.upfront.plan > oneTimeCosts ? 0 : planned.month.plan - planned.eachMonth.plan;
+  return {
+    bought: addUsd(bought, isStart ? oneTimeCosts : 0),
+    renewed,
+    byMonth: sumOfCents.apply(cost, -share, -depreciation)
+  };
 }
 
-function plus(a: number, b: number): number {
+function addUsd(a: number, b: number): number {
   return (Math.round(a * 100) + Math.round(b * 100)) / 100;
 }
 
-const serverOf = ({cost}: Plan) => cost?.hosts[0]?.server;
+const getServerModel = ({cost}: Plan) => cost?.hosts[0]?.server;
 
-/** With servers as they stand, or with larger ones where a machine does not fit them. */
-function planWith(server: string | undefined, scenario: Scenario, catalog: Catalog): Plan {
+/** Plans a scenario on the given server model, or on a freely chosen model if a VM does not fit on it. */
+function planOnServerModel(server: string | undefined, scenario: Scenario, catalog: Catalog): Plan {
   const planned = plan(scenario, withServer(server, catalog));
   return server !== undefined && planned.cost?.unpriced.length ? plan(scenario, catalog) : planned;
 }
 
 /**
- * Plans each fleet once. All buy servers of the size that the fleet of the scenario buys: whose hosts are there adds more of
- * the same.
+ * Returns a function that plans a scenario at any fleet size and caches the result. Every plan uses the server model of
+ * the scenario's own fleet, because operators expand with the model that they already have.
  */
-export const createFleetPlanner = memoize(plannerOf, (scenario, catalog) => [catalog, JSON.stringify(scenario)], 1);
+export const createFleetPlanner = memoize(
+  buildFleetPlanner,
+  (scenario, catalog) => [catalog, JSON.stringify(scenario)],
+  1
+);
 
-function plannerOf(scenario: Scenario, catalog: Catalog): (fleet: FleetSize) => Plan {
+function buildFleetPlanner(scenario: Scenario, catalog: Catalog): FleetPlanner {
   const isBuying = scenario.hosts === "new" && catalog.prices?.id === "onprem";
-  const server = isBuying ? serverOf(plan(scenario, catalog)) : undefined;
+  const server = isBuying ? getServerModel(plan(scenario, catalog)) : undefined;
   return memoize(
-    (fleet: FleetSize) => planWith(server, scenarioAt(scenario, fleet), catalog),
+    (fleet: FleetSize) => planOnServerModel(server, scenarioAt(scenario, fleet), catalog),
     ({clusters, machines, classes}) => [JSON.stringify([clusters, machines, classes])]
   );
 }
 
 /**
- * The first month that takes more management clusters than the one before, and what they are for: the plan has them, so
- * that none of its own limits shows it.
+ * Returns the first month that adds management clusters, or `undefined` if none does. That month's plan already
+ * includes them, so the causes are found by sizing its fleet with the previous count.
  */
 function firstScaleOut(
   months: readonly GrowthMonth[],
-  rises: ReturnType<typeof managementRises>,
+  rises: readonly RegionScaleOut[],
   growth: Growth,
   catalog: Catalog
-) {
+): FirstScaleOut | undefined {
   const countAt = (index: number) => months[index]?.plan.management.clusters ?? 0;
   const index = months.findIndex((_, at) => at > 0 && countAt(at) > countAt(at - 1));
-  const [before, then] = [months[index - 1], months[index]];
-  if (!before || !then) return undefined;
+  const before = months[index - 1];
+  const after = months[index];
+  if (!before || !after) return undefined;
+
   const rise = rises.find(({month}) => month === index);
   const {layout, clusters: from} = before.plan.management;
   const {figures, sized} = evaluateAsNumbers(() =>
-    sizeFleet({...then.plan.scenario, layout, managementClusters: from}, catalog)
+    sizeFleet({...after.plan.scenario, layout, managementClusters: from}, catalog)
   );
-  const isUsedUp = ({id, demand, usable}: (typeof figures.limits)[number]) =>
+  const requiresScaleOut = ({id, demand, usable}: (typeof figures.limits)[number]) =>
     demand > usable && limitRowOf(id, catalog).mend === "clusters";
   const hubClusters = ruleRow(catalog, "hub-clusters").value;
   const isTooLarge = traitsOf(figures.scenario).nodesGrow && sized.some(({grown}) => grown > 1);
+
   return {
-    ...deadlineOf(then.fleet, growth),
-    ...(rise && {orderBy: rise.orderBy, late: rise.late}), // with the purchase that brings its hardware
+    ...deadlineOf(after.fleet, growth),
+    ...(rise && {orderBy: rise.orderBy, late: rise.late}), // Use the deadline of the purchase that provides the hardware.
     from,
     to: countAt(index),
-    /** Ids of those of which as many management clusters as before would use too much. */
-    limits: figures.limits.filter(isUsedUp).map(({id}) => id),
-    /** Why none is planned as large as one would be then; empty where their size asks for no more of them. */
+    limits: figures.limits.filter(requiresScaleOut).map(({id}) => id),
     size: isTooLarge ? formatMessage(catalog, `growth-size/${from > 1 ? "alike" : "largest"}`, {most: hubClusters}) : ""
   };
 }
 
-function tierChanges(months: readonly GrowthMonth[], purchases: readonly GrowthPurchase[], growth: Growth) {
+function findScaleTierChanges(
+  months: readonly GrowthMonth[],
+  purchases: readonly GrowthPurchase[],
+  growth: Growth
+): ScaleTierChange[] {
   return months.flatMap(({fleet, plan}, index) => {
     const from = months[index - 1]?.plan.tier.id ?? plan.tier.id;
-    return from === plan.tier.id ? [] : [{...stepAt(fleet, purchases, growth), from, to: plan.tier.id}];
+    return from === plan.tier.id ? [] : [{...findPurchaseDeadline(fleet, purchases, growth), from, to: plan.tier.id}];
   });
 }
 
-/** When the next management clusters must stand, and in which region. What stands stays: a fall needs none. */
-function managementRises(months: readonly GrowthMonth[], purchases: readonly GrowthPurchase[], growth: Growth) {
-  const standing = new Map<string, number>();
+/** Lists when each region needs more management clusters. Clusters are never removed, so only new highs count. */
+function findRegionScaleOuts(
+  months: readonly GrowthMonth[],
+  purchases: readonly GrowthPurchase[],
+  growth: Growth
+): RegionScaleOut[] {
+  const highestCounts = new Map<string, number>();
   return months.flatMap(({fleet, plan: {management}}) =>
     management.regions.flatMap(({name: region, managementClusters: to}) => {
-      const from = standing.get(region) ?? 0;
+      const from = highestCounts.get(region) ?? 0;
       if (to <= from) return [];
-      standing.set(region, to);
+      highestCounts.set(region, to);
       return fleet.month
-        ? [{...stepAt(fleet, purchases, growth), region, from, to, clusters: management.clusters}]
+        ? [{...findPurchaseDeadline(fleet, purchases, growth), region, from, to, clusters: management.clusters}]
         : [];
     })
   );
 }
 
-/**
- * Something that comes with the growth is ordered with the purchase that brings its hardware, which may be some months
- * earlier: `purchase` is its number, or null where existing capacity is enough.
- */
-function stepAt(fleet: MonthlyFleet, purchases: readonly GrowthPurchase[], growth: Growth) {
+/** Returns the deadline for a change in a month. It is that of the purchase which provides the hardware, if any. */
+function findPurchaseDeadline(
+  fleet: MonthlyFleet,
+  purchases: readonly GrowthPurchase[],
+  growth: Growth
+): PurchaseDeadline {
   const last = purchases.findLast(
     ({month, onHosts, reserved, hosts}) =>
       month > 0 && month <= fleet.month && (!onHosts || reserved || hosts.length > 0)
   );
-  const own = deadlineOf(fleet, growth);
+  const deadline = deadlineOf(fleet, growth);
   if (
     !last ||
     last.month + monthsAhead(last.month, growth, last.reserved !== null && !last.hosts.length) <= fleet.month
   )
-    return {...own, late: false, purchase: null};
-  return {...own, orderBy: last.orderBy, late: last.late, purchase: last.number};
+    return {...deadline, late: false, purchase: null};
+  return {...deadline, orderBy: last.orderBy, late: last.late, purchase: last.number};
 }
 
-/** Warnings of the plans that come with growth, each at its first month. */
-function warningsAhead(months: readonly GrowthMonth[], catalog: Catalog) {
-  const known = new Set<string>([QUOTAS]);
+/** Returns the plan warnings that growth introduces, each with the first month in which it appears. */
+function collectWarnings(months: readonly GrowthMonth[], catalog: Catalog): ForecastWarning[] {
+  const seenCodes = new Set<string>([QUOTA_WARNING_CODE]);
   const others = months.flatMap(({fleet: {month, date}, plan}) =>
     plan.notices.flatMap(({level, code, message}) => {
-      if (known.has(code)) return [];
-      if (level === "warning" || month === 0) known.add(code);
+      if (seenCodes.has(code)) return [];
+      if (level === "warning" || month === 0) seenCodes.add(code);
       return level === "warning" && month > 0 ? [{code, message, month, date}] : [];
     })
   );
-  return [...quotasAhead(months, catalog), ...others].sort((a, b) => a.month - b.month);
+  return [...collectQuotaRequests(months, catalog), ...others].sort((a, b) => a.month - b.month);
 }
 
-const QUOTAS = "quotas";
+const QUOTA_WARNING_CODE = "quotas";
 
 /**
- * What to ask the provider for, once for the largest fleet: from the first month on in which there is too little. A fleet
- * that runs has got what it is beyond.
+ * Returns one quota increase request, sized for the largest fleet and dated to the first month that needs it. A running
+ * fleet is assumed to have the quotas that it already uses.
  */
-function quotasAhead(months: readonly GrowthMonth[], catalog: Catalog) {
-  const asking = months.flatMap(({fleet, plan}) => {
-    const asked = quotaNotice(plan, catalog, months[0]?.plan);
-    return asked ? {fleet, message: asked.message} : [];
+function collectQuotaRequests(months: readonly GrowthMonth[], catalog: Catalog): ForecastWarning[] {
+  const requests = months.flatMap(({fleet, plan}) => {
+    const notice = quotaNotice(plan, catalog, months[0]?.plan);
+    return notice ? {fleet, message: notice.message} : [];
   });
-  const [first, largest] = [asking[0], greatest(asking, ({fleet}) => fleet.clusters)];
+  const first = requests[0];
+  const largest = greatest(requests, ({fleet}) => fleet.clusters);
   if (!first || !largest) return [];
   const {clusters, month, date} = largest.fleet;
   const message = formatMessage(catalog, "reason/quota-ahead", {
@@ -245,13 +352,14 @@ function quotasAhead(months: readonly GrowthMonth[], catalog: Catalog) {
     clusters,
     date: month && dateText(date)
   });
-  return [{code: QUOTAS, message, month: first.fleet.month, date: first.fleet.date}];
+  return [{code: QUOTA_WARNING_CODE, message, month: first.fleet.month, date: first.fleet.date}];
 }
 
 /**
- * Explains a number of the plan of a month, `growth.12.totals.nodes.plan`, or of the plan at hand.
+ * Explains a number in a forecast month's plan, given a path such as `growth.12.totals.nodes.plan`. A path without the
+ * `growth` prefix refers to the current plan.
  *
- * @throws Error that names the part of the path that leads nowhere
+ * @throws Error if the path does not exist. The message names the invalid segment.
  */
 export function explainGrowth(
   months: readonly GrowthMonth[],
@@ -261,15 +369,15 @@ export function explainGrowth(
 ): Explanation {
   const [head, month = "", ...rest] = path.split(".");
   if (head !== "growth") return explain(current, catalog, path);
-  const at = months[Number(month)];
-  if (!at)
+  const forecastMonth = months[Number(month)];
+  if (!forecastMonth)
     throw new Error(
       `growth.${month}: is not a forecast month; use a month from 0 to ${months.length - 1}, such as growth.0.totals.nodes.plan`
     );
-  return explain(at.plan, withServer(serverOf(at.plan), catalog), rest.join("."));
+  return explain(forecastMonth.plan, withServer(getServerModel(forecastMonth.plan), catalog), rest.join("."));
 }
 
-/** Something a reader of the growth must know; `field` is the input that would change it. */
+/** A caveat about the forecast. `field` is the scenario input that the user can change to resolve it. */
 interface GrowthNotice {
   readonly code: "bounded" | "classes-dropped" | "milestones-missing" | "milestones-ended" | "start-past";
   readonly message: string;
@@ -278,20 +386,27 @@ interface GrowthNotice {
 
 function growthNotices(months: readonly GrowthMonth[], growth: Growth, catalog: Catalog): GrowthNotice[] {
   const {settings, scenario, start, today} = growth;
-  const [outside, alike] = [({fleet}: GrowthMonth) => fleet.bounded, ({fleet}: GrowthMonth) => !fleet.classes.length];
-  const dateOf = (found: GrowthMonth | undefined) => found && dateText(found.fleet.date);
+  const isClamped = ({fleet}: GrowthMonth) => fleet.bounded;
+  const hasNoProfiles = ({fleet}: GrowthMonth) => !fleet.classes.length;
+  const formatMonth = (month: GrowthMonth | undefined) => month && dateText(month.fleet.date);
   const last = settings.milestones.at(-1)?.date;
   const end = months.at(-1)?.fleet.date ?? "";
+
   const byMilestones = settings.mode === "milestones";
-  const found = [
-    ["bounded", "mode", dateOf(months.find(outside))],
-    ["classes-dropped", "machinesPercent", scenario.classes.length ? dateOf(months.find(alike)) : undefined],
+  const candidates = [
+    ["bounded", "mode", formatMonth(months.find(isClamped))],
+    [
+      "classes-dropped",
+      "machinesPercent",
+      scenario.classes.length ? formatMonth(months.find(hasNoProfiles)) : undefined
+    ],
     ["milestones-missing", "milestones", byMilestones && !last ? dateText(start) : undefined],
     ["milestones-ended", "milestones", byMilestones && last && last < end ? dateText(last) : undefined],
     ["start-past", "start", start < today ? dateText(start) : undefined]
   ] as const;
-  const fillings = {clusters: fields.clusters.max, machines: fields.machines.max, end: dateText(end)};
-  return found.flatMap(([code, field, date]) =>
-    date ? [{code, message: formatMessage(catalog, `growth-notice/${code}`, {...fillings, date}), field}] : []
+
+  const params = {clusters: fields.clusters.max, machines: fields.machines.max, end: dateText(end)};
+  return candidates.flatMap(([code, field, date]) =>
+    date ? [{code, message: formatMessage(catalog, `growth-notice/${code}`, {...params, date}), field}] : []
   );
 }

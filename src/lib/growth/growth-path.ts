@@ -1,4 +1,4 @@
-/** Traces a fleet's growth month by month, and finds the months in which its design or its scale tier changes. */
+// Traces a fleet's growth month by month, and finds the months in which its design or its scale tier changes.
 
 import {range} from "d3-array";
 import type {TierId} from "../catalog/vocabulary.js";
@@ -7,7 +7,7 @@ import {formatCount, tierName} from "../text/format.js";
 import {dateText} from "./dates.js";
 import {fleetAtMonth, type MonthlyFleet, resolveGrowthSettings} from "./fleet.js";
 
-/** One month of the path with the outcome of its plan. */
+/** The fleet size and the resulting design in one month of a forecast. */
 export interface PlannedMonth {
   readonly date: string;
   readonly clusters: number;
@@ -18,11 +18,14 @@ export interface PlannedMonth {
   readonly problem: string;
 }
 
+/** A notable month of a forecast, with a short description of what changes in it. */
 export interface PathEvent extends PlannedMonth {
   readonly text: string;
 }
 
-/** Returns the fleet of each month up to the planning horizon. It plans nothing, so it is fast enough for every frame. */
+/**
+ * Returns the fleet of each month up to the planning horizon. It plans nothing, so it is fast enough for every frame.
+ */
 export function growthPath(scenario: Scenario, today: string): MonthlyFleet[] {
   const growth = resolveGrowthSettings(scenario, today);
   return range(growth.settings.horizon + 1).map((month) => fleetAtMonth(month, growth));
@@ -45,7 +48,10 @@ export function findPathEvents(months: readonly PlannedMonth[]): PathEvent[] {
   });
 }
 
-/** Completes "Your fleet …" with the next change that requires action: "needs 3 more management clusters in August 2028". */
+/**
+ * Completes "Your fleet …" with the next change that requires action: "needs 3 more management clusters in August
+ * 2028".
+ */
 export function describeNextChange(months: readonly PlannedMonth[]): string {
   const [first] = months;
   const last = months.at(-1);

@@ -1,4 +1,4 @@
-/** Summarizes a forecast for the Limits page. The result holds only data, because it comes from a worker. */
+// Summarizes a forecast for the Limits page. The result holds only data, because it comes from a worker.
 
 import {hardwareOf} from "../plan/plan.js";
 import {type Action, scheduleActions} from "./actions.js";
@@ -7,6 +7,7 @@ import {fleetSentence} from "./headline.js";
 import {forecastHeadroom, type RoomRow} from "./headroom/table.js";
 import type {LimitAhead} from "./limits.js";
 
+/** The fleet, hardware, payment and limit utilization of one month on the Limits page. */
 export interface ForecastMonth {
   /** The number of months since the start. */
   readonly month: number;
@@ -22,27 +23,32 @@ export interface ForecastMonth {
   readonly utilization: Readonly<Record<string, number>>;
 }
 
+/** The months in which one limit is approached and exceeded. */
 export interface LimitForecast extends Pick<LimitAhead, "id" | "label" | "last" | "mend"> {
-  /** The first month in which the limit is near, and the first in which it is exceeded; `undefined` if there is none. */
+  /**
+   * The first month in which the limit is near, and the first in which it is exceeded; `undefined` if there is none.
+   */
   readonly nearFrom: string | undefined;
   readonly overFrom: string | undefined;
 }
 
+/** The forecast data that the Limits page shows. */
 export interface LimitsForecast {
   /** How the fleet grows, in one sentence. */
   readonly growth: string;
   readonly months: readonly ForecastMonth[];
-  /** These include the management clusters that the plan adds. */
+  /** The limits over time, including the effect of the management clusters that the plan adds. */
   readonly limits: readonly LimitForecast[];
-  /** These assume that nothing is added after the first order. */
+  /** The capacity of each resource, assuming that nothing is added after the first order. */
   readonly resources: readonly RoomRow[];
   readonly orders: readonly Action[];
 }
 
 const orderKinds: readonly Action["kind"][] = ["order", "reserve", "management-clusters"];
 
-export function forecastLimits(ahead: GrowthForecast): LimitsForecast {
-  const months = ahead.months.map(({fleet, plan, paid}): ForecastMonth => {
+/** Extracts the monthly utilization, limit crossings and orders that the Limits page shows. */
+export function forecastLimits(forecast: GrowthForecast): LimitsForecast {
+  const months = forecast.months.map(({fleet, plan, paid}): ForecastMonth => {
     const {vcpu, memoryGiB} = hardwareOf(plan);
     return {
       month: fleet.month,
@@ -56,7 +62,7 @@ export function forecastLimits(ahead: GrowthForecast): LimitsForecast {
       utilization: Object.fromEntries(plan.limits.map(({id, utilisation}) => [id, utilisation]))
     };
   });
-  const limits = ahead.limits.map(
+  const limits = forecast.limits.map(
     ({id, label, last, mend, tight, over}): LimitForecast => ({
       id,
       label,
@@ -68,10 +74,10 @@ export function forecastLimits(ahead: GrowthForecast): LimitsForecast {
   );
 
   return {
-    growth: fleetSentence(ahead.growth, ahead.catalog),
+    growth: fleetSentence(forecast.growth, forecast.catalog),
     months,
     limits,
-    resources: forecastHeadroom(ahead).rows,
-    orders: scheduleActions(ahead, ahead.catalog).filter(({kind}) => orderKinds.includes(kind))
+    resources: forecastHeadroom(forecast).rows,
+    orders: scheduleActions(forecast, forecast.catalog).filter(({kind}) => orderKinds.includes(kind))
   };
 }

@@ -1,3 +1,5 @@
+// Adds up a forecast's payments into the headline costs (upfront, monthly and TCO) and the cash flow table.
+
 import {sum} from "d3-array";
 import type {AddedPurchase} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
@@ -15,25 +17,27 @@ import {type Payment, paymentRows} from "./purchases.js";
 export {tcoLabel};
 
 /**
- * What is paid for a growing fleet from its start to the day that is looked ahead to, in USD: `atStart + allMonths + later`
- * is `total`, to the cent. A plan's cost spreads what is paid at once over years: these figures do not.
+ * The payments for a growing fleet from its start to the planning horizon, in USD. `atStart + allMonths + later` equals
+ * `total` to the cent. Unlike a plan's monthly cost, payments are not amortized.
  */
 export interface Money {
-  /** At once at the start: for hosts, or for terms that are paid in full. */
+  /** The upfront payment for servers, prepaid commitments and one-time costs. */
   readonly atStart: number;
-  /** What of it are one-time costs that the scenario names. */
+  /** The part of the upfront payment that is for one-time costs entered in the scenario. */
   readonly ownAtStart: number;
-  /** In the first month; no share of what is paid at once is in it. */
+  /** The recurring payment in the first month, without any share of the upfront payment. */
   readonly eachMonth: number;
-  /** The same on the day that is looked ahead to. */
+  /** The recurring payment at the planning horizon. */
   readonly lastMonth: number;
-  /** The first month's payments plus hardware and prepayments spread over their term. It equals the plan's `cost.month`. */
+  /**
+   * The first month's payments plus hardware and prepayments spread over their term. It equals the plan's `cost.month`.
+   */
   readonly amortizedMonthly: number;
-  /** What of each are costs that the scenario names. */
+  /** The part of each recurring payment that is for costs entered in the scenario. */
   readonly ownEachMonth: number;
-  /** In all months before that day, which come to more as the fleet grows. */
+  /** The sum of all recurring payments before the planning horizon. */
   readonly allMonths: number;
-  /** At once after the start: for more than there was, and in place of what has run out. */
+  /** The sum of the one-time payments after the start, for expansions and renewals. */
   readonly later: number;
   /** Everything that is paid within the planning horizon. */
   readonly total: number;
@@ -41,32 +45,40 @@ export interface Money {
   readonly depreciation: number;
   /** The total cost of ownership: `total` plus `depreciation`. */
   readonly tco: number;
-  /** The day that is looked ahead to, as an ISO date, and the months until then. */
+  /** The ISO date of the planning horizon. */
   readonly until: string;
+  /** The number of months from the start to the planning horizon. */
   readonly months: number;
-  /** The clusters on that day, where they are not those of the start. */
+  /** The number of workload clusters at the planning horizon, or `null` if it is the same as at the start. */
   readonly toClusters: number | null;
-  /** The servers that the start buys, and whether the months have the upkeep of hosts in them. */
+  /** The number of servers that are bought at the start. */
   readonly servers: number;
+  /** Whether the plan runs on premises, so that recurring payments include operating the hosts. */
   readonly isOnHosts: boolean;
   readonly lacksLicences: boolean;
   /** Whether servers are bought, and no price of their network was entered. */
   readonly lacksNetwork: boolean;
-  /** Those of the servers that a later month needs, before a later order could come. */
+  /** The number of initial servers that are for growth which comes before a second order could arrive. */
   readonly forGrowth: number;
 }
 
-/** @param payments the start first; none without prices */
+/**
+ * Computes the headline costs of a forecast, or returns `undefined` without prices.
+ *
+ * @param payments the upfront payment, followed by the payments of each calendar year
+ */
 export function moneyOf(
   months: readonly GrowthMonth[],
   payments: readonly Payment[],
   catalog: Catalog
 ): Money | undefined {
   const [start, ...years] = payments;
-  const [first, last] = [months[0], months.at(-1)];
+  const first = months[0];
+  const last = months.at(-1);
   if (!start || !first?.paid || !first.plan.cost || !last?.paid) return undefined;
-  const usd = (paid: readonly Payment[], of: (payment: Payment) => number) => inCents(sum(paid, of));
-  const total = usd(payments, (payment) => payment.total);
+
+  const sumUsd = (paid: readonly Payment[], getAmount: (payment: Payment) => number) => inCents(sum(paid, getAmount));
+  const total = sumUsd(payments, (payment) => payment.total);
   const depreciation = inCents(sum(months.slice(0, -1), ({plan}) => monthlyDepreciation(plan, catalog)));
   return {
     atStart: start.total,
@@ -75,30 +87,30 @@ export function moneyOf(
     lastMonth: last.paid.byMonth,
     amortizedMonthly: first.plan.cost.month.plan,
     ownEachMonth: first.plan.cost.byKind.find(({id}) => id === "own")?.month.plan ?? 0,
-    allMonths: usd(years, ({byMonth}) => byMonth),
-    later: usd(years, ({bought, renewed}) => bought + renewed),
+    allMonths: sumUsd(years, ({byMonth}) => byMonth),
+    later: sumUsd(years, ({bought, renewed}) => bought + renewed),
     total,
     depreciation,
     tco: inCents(total + depreciation),
     until: last.fleet.date,
     months: months.length - 1,
     toClusters: last.fleet.clusters === first.fleet.clusters ? null : last.fleet.clusters,
-    servers: serversOf(first.begun),
+    servers: countServers(first.begun),
     isOnHosts: first.plan.scenario.priceBook === "onprem",
     lacksNetwork: first.plan.cost.hosts.length > 0 && !("network" in first.plan.scenario.oneTimeCosts),
     lacksLicences: lacksLicences(first.plan.cost),
-    forGrowth: first.plan.cost.hosts.length && serversOf(addedTo(first))
+    forGrowth: first.plan.cost.hosts.length && countServers(addedTo(first))
   };
 }
 
-const serversOf = (all: readonly Owned[]) => sum(all, ({family, units}) => (family === "hosts" ? units : 0));
+const countServers = (assets: readonly Owned[]) => sum(assets, ({family, units}) => (family === "hosts" ? units : 0));
 
-/** Hosts and drives that the start pays for, and that the cost of its plan does not have. */
+/** Returns the servers and drives that a month buys in addition to those in the cost of its plan. */
 export function addedTo({begun, plan: {cost}}: GrowthMonth): Owned[] {
-  return (cost?.priceBook === "onprem" ? begun : []).flatMap((one) => {
-    const planned = cost?.hosts.find(({region}) => region === one.region);
-    const units = one.units - (planned?.[one.family === "hosts" ? "hosts" : "drives"].plan ?? 0);
-    return units > 0 ? {...one, units} : [];
+  return (cost?.priceBook === "onprem" ? begun : []).flatMap((asset) => {
+    const planned = cost?.hosts.find(({region}) => region === asset.region);
+    const units = asset.units - (planned?.[asset.family === "hosts" ? "hosts" : "drives"].plan ?? 0);
+    return units > 0 ? {...asset, units} : [];
   });
 }
 
@@ -115,7 +127,10 @@ export interface MoneyRow {
   readonly notes: readonly string[];
 }
 
-/** Returns the upfront, monthly and amortized monthly cost and the TCO, in that order. The P90 budget is a note on the TCO. */
+/**
+ * Returns the upfront, monthly and amortized monthly cost and the TCO, in that order. The P90 budget is a note on the
+ * TCO.
+ */
 export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, budget?: number): MoneyRow[] {
   const upfront = Math.round(money.atStart);
   const monthly = Math.round(money.eachMonth);
@@ -129,7 +144,7 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
     laterHardware: money.isOnHosts && later,
     laterTerms: !money.isOnHosts && later
   });
-  const fillings = {
+  const params = {
     ...money,
     until: dateText(money.until),
     isPaid: upfront > 0,
@@ -143,7 +158,7 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
     included,
     budget
   };
-  const text = (id: string) => formatMessage(catalog, `money/${id}`, fillings);
+  const text = (id: string) => formatMessage(catalog, `money/${id}`, params);
 
   const tcoNotes = budget ? [text("total-note"), text("budget")] : [text("total-note")];
   return [
@@ -162,17 +177,24 @@ export type CashFlowRow = {
   readonly Total: number;
 };
 
-/** Returns the payments by year, then their total. Rows and columns add up because recurring payments absorb the rounding. */
+/**
+ * Returns the payments by year, then their total. Rows and columns add up because recurring payments absorb the
+ * rounding.
+ */
 export function paidByYear(payments: readonly Payment[]): CashFlowRow[] {
   const [start, ...rows] = paymentRows(payments);
-  const [years, all] = [rows.slice(0, -1), rows.at(-1)];
-  if (!start || !all) return [];
-  const atOnce = [Math.round(start.total), ...inWholeUsd(years.map(({bought, renewed}) => bought + renewed))];
+  const years = rows.slice(0, -1);
+  const totalRow = rows.at(-1);
+  if (!start || !totalRow) return [];
+
+  const oneTimeAmounts = [Math.round(start.total), ...inWholeUsd(years.map(({bought, renewed}) => bought + renewed))];
   const monthly = years.map(({byMonth}) => byMonth);
-  const byMonth = [0, ...inWholeUsd(monthly, Math.round(all.total) - sum(atOnce))];
+  const byMonth = [0, ...inWholeUsd(monthly, Math.round(totalRow.total) - sum(oneTimeAmounts))];
   return [start, ...rows].map(({name}, index) => {
-    const [once, monthly] = [atOnce[index] ?? sum(atOnce), byMonth[index] ?? sum(byMonth)];
-    return {Period: name, "One-time": once, Recurring: monthly, Total: once + monthly};
+    // The last row is the total.
+    const oneTime = oneTimeAmounts[index] ?? sum(oneTimeAmounts);
+    const recurring = byMonth[index] ?? sum(byMonth);
+    return {Period: name, "One-time": oneTime, Recurring: recurring, Total: oneTime + recurring};
   });
 }
 
@@ -200,7 +222,9 @@ export function buildCashFlow(
   };
 }
 
-/** USD of the start for hosts that join those that are there or that growth needs at once, of which a plan's own cost knows nothing. */
+/**
+ * Returns the upfront USD for hosts that the plan's own cost omits: additions to existing hosts, or servers for growth.
+ */
 export function forAddedHosts({cost}: Pick<Plan, "cost">, money: Money | undefined): number {
   return money && cost?.priceBook === "onprem" ? sumOfCents.apply(money.atStart, -cost.upfront.plan) : 0;
 }

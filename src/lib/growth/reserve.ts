@@ -1,4 +1,4 @@
-/** Describes the hardware to reserve or order now, for pages and files that also show what is required today. */
+// Describes the hardware to reserve or order now, for pages and files that also show what is required today.
 
 import {greatest} from "d3-array";
 import {formatMessage} from "../model/messages.js";
@@ -7,10 +7,11 @@ import {ownNodesOf} from "../sizing/nodes/existing-nodes.js";
 import {dateText} from "./dates.js";
 import type {GrowthForecast} from "./forecast.js";
 
+/** The hardware to reserve or order now, which also covers growth up to a stated month. */
 export type ReserveNow = {
   /** The last month that the hardware covers, such as "July 2028". */
   readonly until: string;
-  /** For example, "196 vCPU, 872 GiB RAM" or "20 servers". */
+  /** The hardware as text, such as "196 vCPU, 872 GiB RAM" or "20 servers". */
   readonly hardware: string;
   /** The reserved capacity on existing hosts; 0 if servers are ordered instead. */
   readonly vcpu: number;
@@ -37,12 +38,15 @@ export function describeReserveNow({purchases, months, money, catalog}: GrowthFo
   };
 }
 
-/** Returns the largest plan that the first purchase or reservation covers, or `undefined` if nothing is reserved for growth. */
-export function findReservedPlan(ahead: GrowthForecast): Plan | undefined {
-  if (!describeReserveNow(ahead)) return undefined;
+/**
+ * Returns the largest plan that the first purchase or reservation covers, or `undefined` if nothing is reserved for
+ * growth.
+ */
+export function findReservedPlan(forecast: GrowthForecast): Plan | undefined {
+  if (!describeReserveNow(forecast)) return undefined;
 
   // Among plans of the same size, the latest has the most disk and object storage.
-  const covered = ahead.months.slice(0, (ahead.purchases[0]?.lastsTo ?? 0) + 1).reverse();
+  const covered = forecast.months.slice(0, (forecast.purchases[0]?.lastsTo ?? 0) + 1).reverse();
   const size = ({bought}: Plan, key: "vcpu" | "memoryGiB") => bought?.totals[key].plan ?? 0;
   return greatest(
     covered.map(({plan}) => plan),

@@ -1,3 +1,6 @@
+// Answers capacity questions about fixed hardware: which limits a fleet reaches on it, which node upgrades the fleet
+// needs, and at what fleet size a plan is outgrown.
+
 import {groups, maxIndex, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
@@ -13,13 +16,14 @@ import {tierOf} from "../sizing/base/guide.js";
 import {type Limit, limitsOf, withFixedNodes} from "../sizing/base/limits.js";
 import {limitUsage} from "../sizing/cluster/limit-usage.js";
 import {demandOf} from "../sizing/demand/demand.js";
+import {findCapacityByBisection} from "../sizing/fleet/capacity-search.js";
 import {managedFleet} from "../sizing/fleet/subfleets.js";
 import {type OwnNodes, rowOf} from "../sizing/nodes/existing-nodes.js";
 import {managementNodeCount} from "../sizing/nodes/node-groups.js";
 import {placeManagementClusters, scaleScenario, splitFleet} from "../sizing/placement/placement.js";
 import {hardwareOf, type Plan, type PlannedHardware, plan} from "./plan.js";
 
-/** Whether a limit counts for a class: each class includes the ones before it, as with --fail-on. */
+/** Returns whether a limit is in the given class or a stricter one, which is how --fail-on selects limits. */
 export function isInClass(limit: Pick<Limit, "class">, upTo: LimitClass): boolean {
   return limitClasses.indexOf(limit.class) <= limitClasses.indexOf(upTo);
 }
@@ -29,166 +33,240 @@ interface Hardware {
   readonly rows: readonly Evaluated<BillLineSpec>[];
 }
 
+/** Returns the utilization of every limit if a fleet of the given size runs on fixed nodes and management clusters. */
 export function limitsOnHardware(
   scenario: Scenario,
   {managementClusters, rows}: Hardware,
   clusters: number,
   catalog: Catalog
 ): Limit[] {
-  const several = scenario.regions.length > 1 ? "regional" : "multi";
-  const one = scenario.layout === "sharded" ? "sharded" : "single";
-  const layout = managementClusters > 1 ? several : one;
-  const given = withFixedNodes({...scaleScenario(scenario, clusters), managementClusters, layout});
+  const multiLayout = scenario.regions.length > 1 ? "regional" : "multi";
+  const singleLayout = scenario.layout === "sharded" ? "sharded" : "single";
+  const layout = managementClusters > 1 ? multiLayout : singleLayout;
+  const fixedScenario = withFixedNodes({...scaleScenario(scenario, clusters), managementClusters, layout});
+
   return evaluateAsNumbers(() => {
-    const whole = createSizingContext(given, catalog);
-    const managed = isSplit(given) ? managedFleet(whole).management : placeManagementClusters(whole);
-    // a hundred of one size count once, since the fullest one counts
-    const uses = groups(splitFleet(managed), (part) => `${part.clusters} ${part.machines}`).map(([, [first]]) => {
-      const part = first as FleetShare;
-      const context = contextOfPart(part.id, managed, whole);
-      const demand = demandOf(part, managementNodeCount(context), context);
-      return {...part, uses: limitUsage({...managed, demand, rows, fleetTier: tierOf(context).id, context})};
-    });
-    return limitsOf(uses, whole);
+    const fleetContext = createSizingContext(fixedScenario, catalog);
+    const management = isSplit(fixedScenario)
+      ? managedFleet(fleetContext).management
+      : placeManagementClusters(fleetContext);
+
+    // Only the fullest management cluster counts, so clusters with the same share of the fleet are evaluated once.
+    const uses = groups(splitFleet(management), (fleetShare) => `${fleetShare.clusters} ${fleetShare.machines}`).map(
+      ([, [first]]) => {
+        const share = first as FleetShare;
+        const context = contextOfPart(share.id, management, fleetContext);
+        const demand = demandOf(share, managementNodeCount(context), context);
+        return {...share, uses: limitUsage({...management, demand, rows, fleetTier: tierOf(context).id, context})};
+      }
+    );
+    return limitsOf(uses, fleetContext);
   });
 }
 
-/** The smallest number above `low` that is past a border, as `high` is; none beyond the border lies before it again. */
-export function bisectFirst(low: number, high: number, isPast: (clusters: number) => boolean): number {
-  let [before, past] = [low, high];
-  while (past - before > 1) {
-    const middle = Math.floor((before + past) / 2);
-    if (isPast(middle)) past = middle;
-    else before = middle;
-  }
-  return past;
-}
-
-interface Shortage {
+/** A resource of a node pool, and the limit that is exceeded if the pool has too little of it. */
+interface NodeResourceLimit {
   readonly nodes: "control plane" | "others";
   readonly of: "vcpu" | "memoryGiB";
-  /** The limit that is over where they have too little of it. */
   readonly limit: string;
 }
 
-/** The vCPU or memory that the demand of so many clusters asks of the largest management cluster, in workers as one has them. */
-function amountAsked(scenario: Scenario, {managementClusters, rows}: Hardware, lack: Shortage, tables: Catalog) {
-  const catalog = asOneHas(lack.of, rows.find(({role}) => role === "platform")?.[lack.of].plan, tables);
-  return (clusters: number): number => {
+/**
+ * Returns a function that gives the vCPU or GiB that a node pool of the largest management cluster needs for a fleet
+ * size.
+ */
+function createRequirementEstimator(
+  scenario: Scenario,
+  {managementClusters, rows}: Hardware,
+  resource: NodeResourceLimit,
+  baseCatalog: Catalog
+): (clusters: number) => number {
+  const workerSize = rows.find(({role}) => role === "platform")?.[resource.of].plan;
+  const catalog = withExistingWorkerSize(resource.of, workerSize, baseCatalog);
+
+  return (clusters) => {
     const {bill, ladder} = plan({...scaleScenario(scenario, clusters), basis: "demand", managementClusters}, catalog);
-    const isAsked = ({managementCluster, instances}: (typeof bill)[number]) =>
-      managementCluster === ladder.largestManagementCluster && instances === undefined;
-    return total(bill.filter(isAsked), lack);
+    const lines = bill.filter(
+      ({managementCluster, instances}) =>
+        managementCluster === ladder.largestManagementCluster && instances === undefined
+    );
+    return sumPoolResource(lines, resource);
   };
 }
 
-/** The nodes that carry a plan's fleet, for those that do not: more workers like one's own, or a larger control plane. */
-export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalog: Catalog) {
-  const hardware = {managementClusters: 1, rows: nodes.map(rowOf)};
-  const {clusters} = scenario;
-  const over = limitsOnHardware(scenario, hardware, clusters, catalog).filter(({status}) => status === "over");
-  const usual = {vcpu: ruleRow(catalog, "worker-vcpu").value, memoryGiB: ruleRow(catalog, "worker-memory").value};
-  const none = nodes.some(({role}) => role === "worker")
-    ? []
-    : [{...usual, role: "worker", nodes: 0, storageGB: 0} as const];
-  return [...nodes, ...none].flatMap((own) => {
-    const isWorker = own.role === "worker";
-    const lacking = lacks.filter((lack) => (lack.nodes === "others") === isWorker);
-    const sizes = lacking.map((lack) => {
-      const asked = amountAsked(scenario, hardware, lack, catalog);
-      const all = asked(clusters);
-      const isShort = all > asked(1) || over.some(({id}) => id === lack.limit); // no plan has less
-      return {size: byHalves(own[lack.of], all / own.nodes), count: isShort ? all / own[lack.of] : 0};
-    });
-    const count = Math.ceil(Math.max(...sizes.map((one) => one.count)));
-    if (count <= own.nodes) return [];
-    const [vcpu = 0, memoryGiB = 0] = sizes.map(({size}) => size);
-    const needed = {...own, ...(isWorker ? {nodes: count} : {vcpu, memoryGiB})};
-    const [what, why] = [nodesWords(own, needed, catalog), formatMessage(catalog, "nodes/needed", {clusters})];
-    const of = lacking[maxIndex(sizes, ({count}) => count)]?.of;
-    return [{own, needed, of, what, why}];
-  });
+/** A change that a node pool of a running management cluster needs in order to support the fleet. */
+export interface NodeUpgrade {
+  /** The node pool as it is now. */
+  readonly own: OwnNodes;
+  /** The node pool after the change. */
+  readonly needed: OwnNodes;
+  /** The resource that the pool lacks most. */
+  readonly of: NodeResourceLimit["of"] | undefined;
+  /** The change, as an instruction for the user. */
+  readonly what: string;
+  /** The reason for the change. */
+  readonly why: string;
 }
-
-export function nodesWords(own: OwnNodes, needed: OwnNodes, catalog: Catalog): string {
-  const from = `${own.vcpu} vCPU and ${own.memoryGiB} GiB`;
-  return formatMessage(catalog, `nodes/${own.role}`, {
-    ...needed,
-    from,
-    more: needed.nodes - own.nodes,
-    isMore: own.nodes > 0
-  });
-}
-
-/** Nodes grow by halves of what they have: nobody enlarges them by a GiB. */
-const byHalves = (own: number, needed: number) => Math.ceil((own * Math.max(2, Math.ceil((2 * needed) / own))) / 2);
-
-const usualWorker = {vcpu: "worker-vcpu", memoryGiB: "worker-memory"} as const;
 
 /**
- * The usual worker has what one's own have, and plenty of the rest: how many it takes is then decided by that alone. Beside
- * etcd's example machines nothing else runs: the limit of the API servers' CPU leaves room for etcd.
+ * Returns an upgrade for each node pool that is too small for a plan's fleet: more workers, or larger control plane
+ * nodes.
  */
-const asOneHas = memoize((of: Shortage["of"], own: number | undefined, catalog: Catalog): Catalog => {
-  const sizeOf = (id: string, usual: number) => {
-    if (id === "usual-fleet-clusters" && own) return 0; // a small fleet, too, stands on both kinds of nodes
-    if (id === usualWorker[of]) return Math.max(own ?? usual, usual / 4); // most of less goes to what runs on every node
-    return Object.values<string>(usualWorker).includes(id) ? 100 * usual : usual;
-  };
-  const rules = catalog.rules.map((rule) => ({...rule, value: sizeOf(rule.id, rule.value)}));
-  return {...catalog, rules, etcdClasses: catalog.etcdClasses.map((row) => ({...row, vcpu: 0}))};
-});
+export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalog: Catalog): NodeUpgrade[] {
+  const hardware = {managementClusters: 1, rows: nodes.map(rowOf)};
+  const {clusters} = scenario;
+  const exceeded = limitsOnHardware(scenario, hardware, clusters, catalog).filter(({status}) => status === "over");
 
-export const lacks: readonly Shortage[] = [
+  // A cluster without workers gets an empty pool of default workers, to which nodes can be added.
+  const defaultSize = {vcpu: ruleRow(catalog, "worker-vcpu").value, memoryGiB: ruleRow(catalog, "worker-memory").value};
+  const emptyPools = nodes.some(({role}) => role === "worker")
+    ? []
+    : [{...defaultSize, role: "worker", nodes: 0, storageGB: 0} as const];
+
+  return [...nodes, ...emptyPools].flatMap((pool) => {
+    const isWorker = pool.role === "worker";
+    const resources = lacks.filter((resource) => (resource.nodes === "others") === isWorker);
+    const requirements = resources.map((resource) => {
+      const requiredFor = createRequirementEstimator(scenario, hardware, resource, catalog);
+      const required = requiredFor(clusters);
+      // Every plan has at least the hardware for one cluster, so that minimum counts only if a limit is exceeded.
+      const isBinding = required > requiredFor(1) || exceeded.some(({id}) => id === resource.limit);
+      return {
+        size: growInHalfSteps(pool[resource.of], required / pool.nodes),
+        count: isBinding ? required / pool[resource.of] : 0
+      };
+    });
+
+    const count = Math.ceil(Math.max(...requirements.map((requirement) => requirement.count)));
+    if (count <= pool.nodes) return [];
+
+    const [vcpu = 0, memoryGiB = 0] = requirements.map(({size}) => size);
+    const needed = {...pool, ...(isWorker ? {nodes: count} : {vcpu, memoryGiB})};
+    return {
+      own: pool,
+      needed,
+      of: resources[maxIndex(requirements, ({count}) => count)]?.of,
+      what: nodesWords(pool, needed, catalog),
+      why: formatMessage(catalog, "nodes/needed", {clusters})
+    };
+  });
+}
+
+/**
+ * Describes how to get from a current node pool to the required one, by adding workers or resizing the control plane.
+ */
+export function nodesWords(current: OwnNodes, needed: OwnNodes, catalog: Catalog): string {
+  const from = `${current.vcpu} vCPU and ${current.memoryGiB} GiB`;
+  return formatMessage(catalog, `nodes/${current.role}`, {
+    ...needed,
+    from,
+    more: needed.nodes - current.nodes,
+    isMore: current.nodes > 0
+  });
+}
+
+/** Rounds a node size up to 1×, 1.5×, 2× and so on of the current size, because nobody resizes a node by 1 GiB. */
+function growInHalfSteps(current: number, needed: number): number {
+  return Math.ceil((current * Math.max(2, Math.ceil((2 * needed) / current))) / 2);
+}
+
+const workerSizeRuleIds = {vcpu: "worker-vcpu", memoryGiB: "worker-memory"} as const;
+
+/**
+ * Returns a catalog whose default worker has the existing workers' size in one resource and a surplus of the other, so
+ * that this resource alone decides the worker count. It also drops the vCPU of etcd's example machines, which assume
+ * that nothing else runs on them. The API server CPU limit already leaves capacity for etcd.
+ */
+const withExistingWorkerSize = memoize(
+  (resource: NodeResourceLimit["of"], size: number | undefined, catalog: Catalog): Catalog => {
+    const overrideRule = (id: string, defaultValue: number) => {
+      // If workers exist, even a small fleet uses them.
+      if (id === "usual-fleet-clusters" && size) return 0;
+      // On a worker below a quarter of the default size, the pods that run on every node would use most of the
+      // capacity.
+      if (id === workerSizeRuleIds[resource]) return Math.max(size ?? defaultValue, defaultValue / 4);
+      return Object.values<string>(workerSizeRuleIds).includes(id) ? 100 * defaultValue : defaultValue;
+    };
+    const rules = catalog.rules.map((rule) => ({...rule, value: overrideRule(rule.id, rule.value)}));
+    return {...catalog, rules, etcdClasses: catalog.etcdClasses.map((row) => ({...row, vcpu: 0}))};
+  }
+);
+
+/** The limit that depends on each resource of the control plane nodes and of the workers. */
+export const lacks: readonly NodeResourceLimit[] = [
   {nodes: "control plane", of: "vcpu", limit: "api-cpu"},
   {nodes: "control plane", of: "memoryGiB", limit: "api-memory"},
   {nodes: "others", of: "vcpu", limit: "controller-cpu"},
   {nodes: "others", of: "memoryGiB", limit: "controller-memory"}
 ];
 
-function total(rows: readonly Evaluated<BillLineSpec>[], {nodes, of}: Shortage): number {
-  const own = rows.filter(({role}) => (role === "control-plane" || role === "etcd") === (nodes === "control plane"));
-  return sum(own, (row) => row.nodes.plan * row[of].plan);
+function sumPoolResource(rows: readonly Evaluated<BillLineSpec>[], {nodes, of: resource}: NodeResourceLimit): number {
+  const poolRows = rows.filter(
+    ({role}) => (role === "control-plane" || role === "etcd") === (nodes === "control plane")
+  );
+  return sum(poolRows, (row) => row.nodes.plan * row[resource].plan);
 }
 
-type CapacityReached = ReturnType<typeof capacityReached>;
+/** The smallest fleet that exceeds the capacity of a plan's management clusters. */
+export interface OutgrownFleet {
+  readonly clusters: number;
+  readonly machines: number;
+  /** The limit that is exceeded. It is set only if no management cluster is added to resolve it. */
+  readonly by?: Limit;
+  /** The number of management clusters that this fleet requires. */
+  readonly takes: number;
+}
 
-/** What comes where a plan is outgrown: another management cluster, or nothing where their number stays as it is. */
-export function outgrownName(outgrown: CapacityReached, {management}: Pick<Plan, "management">): string {
+/**
+ * Returns the label for what happens when a plan is outgrown: a management cluster is added, or capacity is exceeded.
+ */
+export function outgrownName(outgrown: OutgrownFleet | null, {management}: Pick<Plan, "management">): string {
   return outgrown && outgrown.takes <= management.clusters ? "Capacity exceeded" : "Next management cluster";
 }
 
 /**
- * The least number of clusters that the plan's management clusters do not carry, which is where its room ends, with how many
- * it takes from then on. `by` is the limit that money cannot buy away; none where their size alone asks for more.
+ * Returns the smallest fleet that a plan's management clusters cannot support, or `null` if every plannable fleet fits.
  */
-export function capacityReached({room, scenario, management, limits}: Plan) {
-  const {next} = room;
+export function capacityReached({room: headroom, scenario, management, limits}: Plan): OutgrownFleet | null {
+  const {next} = headroom;
   if (!next) return null;
-  const clusters = room.clusters + 1;
-  const takes = next.managementClusters;
-  const by = takes > management.clusters ? undefined : limits.find(({id}) => id === next.limit);
-  return {clusters, machines: scaleScenario(scenario, clusters).machines, ...(by && {by}), takes};
+
+  const clusters = headroom.clusters + 1;
+  const required = next.managementClusters;
+  const limit = required > management.clusters ? undefined : limits.find(({id}) => id === next.limit);
+  return {clusters, machines: scaleScenario(scenario, clusters).machines, ...(limit && {by: limit}), takes: required};
 }
 
-export type Lasting = ReturnType<typeof lastingOf>;
+/** The fleet sizes that a plan's hardware and its layout support. */
+export interface Lasting {
+  /** The largest number of workload clusters that needs no more hardware than the plan has. */
+  readonly bought: number;
+  /** The largest number of workload clusters that the plan's management clusters support. */
+  readonly layout: number;
+  /** The additional hardware that is required to reach the capacity of the layout. */
+  readonly more: {readonly nodes: number; readonly vcpu: number; readonly memoryGiB: number};
+}
 
-/**
- * How far a plan lasts: the most workload clusters for which it has `bought` enough, the most that its `layout` carries, and
- * what it takes `more` from the one to the other.
- */
-export function lastingOf({scenario, room, ...now}: Plan, catalog: Catalog) {
-  const own = hardwareOf(now);
-  const at = (clusters: number) => hardwareOf(plan(scaleScenario(scenario, clusters), catalog));
-  const isMore = ({vcpu, memoryGiB, hosts}: PlannedHardware) =>
-    hosts && own.hosts ? hosts.plan > own.hosts.plan : vcpu.plan > own.vcpu.plan || memoryGiB.plan > own.memoryGiB.plan;
-  const layout = Math.max(scenario.clusters, room.clusters);
-  const last = layout > scenario.clusters ? at(layout) : own;
-  const bought = isMore(last) ? bisectFirst(scenario.clusters, layout, (clusters) => isMore(at(clusters))) - 1 : layout;
-  const more = (of: "nodes" | "vcpu" | "memoryGiB") => Math.max(0, last[of].plan - own[of].plan);
+/** Finds how far a fleet can grow on a plan's hardware, and how far on its management clusters with more hardware. */
+export function lastingOf({scenario, room: headroom, ...currentPlan}: Plan, catalog: Catalog): Lasting {
+  const current = hardwareOf(currentPlan);
+  const hardwareAt = (clusters: number) => hardwareOf(plan(scaleScenario(scenario, clusters), catalog));
+  const exceedsCurrent = ({vcpu, memoryGiB, hosts}: PlannedHardware) =>
+    hosts && current.hosts
+      ? hosts.plan > current.hosts.plan
+      : vcpu.plan > current.vcpu.plan || memoryGiB.plan > current.memoryGiB.plan;
+
+  const layoutCapacity = Math.max(scenario.clusters, headroom.clusters);
+  const atCapacity = layoutCapacity > scenario.clusters ? hardwareAt(layoutCapacity) : current;
+  const bounds = {fits: scenario.clusters, exceeds: layoutCapacity};
+  const hardwareCapacity = exceedsCurrent(atCapacity)
+    ? findCapacityByBisection((clusters) => exceedsCurrent(hardwareAt(clusters)), bounds)
+    : layoutCapacity;
+
+  const additional = (key: "nodes" | "vcpu" | "memoryGiB") => Math.max(0, atCapacity[key].plan - current[key].plan);
   return {
-    bought,
-    layout: room.clusters,
-    more: {nodes: more("nodes"), vcpu: more("vcpu"), memoryGiB: more("memoryGiB")}
+    bought: hardwareCapacity,
+    layout: headroom.clusters,
+    more: {nodes: additional("nodes"), vcpu: additional("vcpu"), memoryGiB: additional("memoryGiB")}
   };
 }

@@ -1,3 +1,5 @@
+// Forecasts the fleet under each possible layout, so that the layouts can be compared by cost and blast radius.
+
 import {group, least, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {tcoLabel} from "../cost/cost.js";
@@ -16,49 +18,93 @@ import type {ScenarioInput} from "../scenario/fields.js";
 import {type Currency, displayCurrency, formatMoney} from "../text/currency.js";
 import {formatList, formatPercent} from "../text/format.js";
 
-export type LayoutsAhead = ReturnType<typeof layoutsAhead>;
-export type LayoutColumn = ReturnType<typeof columnOf>;
+/** The cost and blast radius of one layout, as a column of the comparison table. */
+export interface LayoutColumn extends Pick<LayoutOption, "id" | "isCurrent" | "hypothetical"> {
+  readonly name: string;
+  /** A short description of the layout's management clusters. */
+  readonly what: string;
+  /** The number of management clusters in each region. */
+  readonly regions: readonly number[];
+  /** The scenario changes that select this layout. */
+  readonly changes: ScenarioInput;
+  /** The reason why the layout does not work now or at the planning horizon. It is empty if the layout works. */
+  readonly fault: string;
+  /** A description of the hardware to acquire at the start and by the planning horizon. */
+  readonly buy: string;
+  /** The TCO in USD, or `undefined` without prices or if the layout does not work from the start. */
+  readonly usd: number | undefined;
+  /** The recurring monthly payment in USD, or `undefined` without prices. */
+  readonly monthlyUsd: number | undefined;
+  readonly clusterFailure: FailureSummary;
+  readonly regionFailure: FailureSummary;
+  /** The share of workload clusters that the worst region failure affects. */
+  readonly regionShare: number;
+}
 
-/** The layouts that work for a fleet until the day that it is planned for, and the present one, which is the first. */
-export function layoutsAhead(input: ScenarioInput, catalog: Catalog, today: string) {
-  const grown = (scenario: ScenarioInput) => forecastGrowth(scenario, catalog, today);
-  const own = grown(input); // as it is set: where the layout is left to the fleet, it may change on the way
-  const {clusters, date} = lastOf(own).fleet;
-  const all = layoutsOf(input, catalog).flatMap((option) => {
+/** The comparison of a fleet's layouts up to the planning horizon. */
+export interface LayoutsAhead {
+  /** The current layout, followed by the other layouts that work. */
+  readonly columns: readonly LayoutColumn[];
+  /** The design of the other sizing method: the guide's, or the calculated one if the plan follows the guide. */
+  readonly otherSizing: LayoutColumn;
+  readonly clusters: number;
+  readonly months: number;
+  /** The planning horizon, formatted for display. */
+  readonly date: string;
+  readonly caption: string;
+  /** The sentences that explain why the other layouts do not work. */
+  readonly faults: string;
+  /** The text that compares the current layout with its best alternative. */
+  readonly sentence: string;
+}
+
+/** Compares the current layout with every other layout that works up to the planning horizon. */
+export function layoutsAhead(input: ScenarioInput, catalog: Catalog, today: string): LayoutsAhead {
+  const forecastScenario = (scenario: ScenarioInput) => forecastGrowth(scenario, catalog, today);
+  const currentForecast = forecastScenario(input); // If the layout is on Auto, it may change during this forecast.
+  const {clusters, date} = getLastMonth(currentForecast).fleet;
+
+  const candidates = layoutsOf(input, catalog).flatMap((option) => {
     const {clusters, environments} = option.plan.management;
-    const isOneAgain = clusters === (environments?.length ?? 1) && !["single", "sharded"].includes(option.id);
-    if (isOneAgain && !option.isCurrent) return [];
-    const ahead = option.isCurrent ? own : rejectionReason(option.plan) ? undefined : grown(option.input);
-    return columnOf(option, ahead, catalog);
+    const duplicatesSingleLayout =
+      clusters === (environments?.length ?? 1) && !["single", "sharded"].includes(option.id);
+    if (duplicatesSingleLayout && !option.isCurrent) return [];
+    const forecast = option.isCurrent
+      ? currentForecast
+      : rejectionReason(option.plan)
+        ? undefined
+        : forecastScenario(option.input);
+    return buildColumn(option, forecast, catalog);
   });
-  const works = all.filter(({fault}) => !fault);
-  const columns = [...all.filter(({isCurrent}) => isCurrent), ...works.filter(({isCurrent}) => !isCurrent)];
+
+  const viable = candidates.filter(({fault}) => !fault);
+  const columns = [...candidates.filter(({isCurrent}) => isCurrent), ...viable.filter(({isCurrent}) => !isCurrent)];
   const otherSizing = otherSizingColumn(input, catalog, today);
-  const months = own.months.length - 1;
-  const fillings = {
+  const months = currentForecast.months.length - 1;
+  const params = {
     clusters,
     date: dateText(date),
     names: formatList(columns.flatMap(({name, fault}) => (fault ? [] : name))),
-    isSeveral: works.length > 1,
+    isSeveral: viable.length > 1,
     unviable: otherSizing.fault && otherSizing.name
   };
   const faults = Array.from(
-    group(all, ({fault}) => fault),
-    ([fault, alike]) =>
-      fault && formatMessage(catalog, "layouts/fault", {names: alike.map(({name}) => `“${name}”`), fault})
+    group(candidates, ({fault}) => fault),
+    ([fault, layouts]) =>
+      fault && formatMessage(catalog, "layouts/fault", {names: layouts.map(({name}) => `“${name}”`), fault})
   );
+
   return {
     columns,
-    /** The design of the other sizing method: the guide's, or the calculated one if the plan follows the guide. */
     otherSizing,
-    clusters: own.growth.scenario.clusters,
+    clusters: currentForecast.growth.scenario.clusters,
     months,
-    date: fillings.date,
-    caption: formatMessage(catalog, `layouts/${works.length ? "work" : "none"}`, fillings),
+    date: params.date,
+    caption: formatMessage(catalog, `layouts/${viable.length ? "work" : "none"}`, params),
     faults: faults.filter(Boolean).join(" "),
-    sentence: works.length
-      ? comparedSentence(columns, months, displayCurrency(input), catalog)
-      : formatMessage(catalog, "layouts/none", fillings)
+    sentence: viable.length
+      ? compareWithBestAlternative(columns, months, displayCurrency(input), catalog)
+      : formatMessage(catalog, "layouts/none", params)
   };
 }
 
@@ -81,34 +127,45 @@ function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string
   };
   const tier = catalog.tiers.find(({id}) => id === planned.tier.id)?.label;
   const name = changes.basis === "guide" ? `NKP scaling guide design (${tier})` : "Calculated design";
-  return {...columnOf(option, forecastGrowth(other, catalog, today), catalog), name, changes};
+  return {...buildColumn(option, forecastGrowth(other, catalog, today), catalog), name, changes};
 }
 
-const lastOf = ({months}: GrowthForecast) => months.reduce((_, month) => month);
+const getLastMonth = ({months}: GrowthForecast) => months.reduce((_, month) => month);
 
-/** @param ahead none for what does not work from the start */
-function columnOf(
+/** Builds a layout's column. It has no forecast if the layout does not work from the start. */
+function buildColumn(
   option: Pick<LayoutOption, "id" | "isCurrent" | "hypothetical" | "input" | "plan" | "losses">,
-  ahead: GrowthForecast | undefined,
+  forecast: GrowthForecast | undefined,
   catalog: Catalog
-) {
+): LayoutColumn {
   const {id, isCurrent, hypothetical, input, plan, losses} = option;
-  const then = ahead && lastOf(ahead);
-  const more = then && then.plan.management.clusters > plan.management.clusters && then.plan.management.clusters;
-  const lost = (scope: FailureScope) => evaluateAsNumbers(() => failureRow(worstLoss(losses, scope), plan, catalog));
-  const clusterFailure = lost("management-cluster");
-  const regionFailure = lost("region");
+  const lastMonth = forecast && getLastMonth(forecast);
+  const finalCount =
+    lastMonth && lastMonth.plan.management.clusters > plan.management.clusters && lastMonth.plan.management.clusters;
+  const describeWorstFailure = (scope: FailureScope) =>
+    evaluateAsNumbers(() => failureRow(worstLoss(losses, scope), plan, catalog));
+  const clusterFailure = describeWorstFailure("management-cluster");
+  const regionFailure = describeWorstFailure("region");
   const {name, what} = layoutWords(plan, catalog);
   const {layout = "auto", managementClusters = "auto", regions} = input;
   const changes: ScenarioInput = {layout, managementClusters, ...(regions && {regions})};
+
   return {
-    ...{id, isCurrent, hypothetical, name},
-    what: formatMessage(catalog, "layouts/what", {what, hypothetical, more, date: then && dateText(then.fleet.date)}),
+    id,
+    isCurrent,
+    hypothetical,
+    name,
+    what: formatMessage(catalog, "layouts/what", {
+      what,
+      hypothetical,
+      more: finalCount,
+      date: lastMonth && dateText(lastMonth.fleet.date)
+    }),
     regions: plan.management.regions.map(({managementClusters}) => managementClusters),
     changes,
-    fault: rejectionReason(plan) || (then ? rejectionReason(then.plan) : ""),
-    buy: ahead ? buyWords(ahead, plan, catalog) : "",
-    usd: ahead?.money?.tco,
+    fault: rejectionReason(plan) || (lastMonth ? rejectionReason(lastMonth.plan) : ""),
+    buy: forecast ? describePurchases(forecast, plan, catalog) : "",
+    usd: forecast?.money?.tco,
     monthlyUsd: plan.cost?.eachMonth.plan,
     clusterFailure: summarizeFailure(clusterFailure),
     regionFailure: summarizeFailure(regionFailure),
@@ -128,36 +185,47 @@ function summarizeFailure({down, unmanaged, recoveryMinutes}: FailureRow): Failu
   return {down: down.clusters, unmanaged: unmanaged.clusters, recoveryMinutes: recoveryMinutes.likely};
 }
 
-/** Servers or hosts where they are bought, room where hosts are there, and else machines: at the start, and in all by the day. */
-function buyWords(ahead: GrowthForecast, plan: Plan, catalog: Catalog): string {
+/**
+ * Describes the servers to buy, or else the capacity to reserve or instances to run, now and by the planning horizon.
+ */
+function describePurchases(forecast: GrowthForecast, plan: Plan, catalog: Catalog): string {
   const servers = (until: number) =>
-    sum(ahead.purchases, ({month, hosts}) => (month <= until ? sum(hosts, ({added}) => added) : 0));
-  const {fleet, plan: last} = lastOf(ahead);
+    sum(forecast.purchases, ({month, hosts}) => (month <= until ? sum(hosts, ({added}) => added) : 0));
+  const {fleet, plan: last} = getLastMonth(forecast);
   const isBuying = servers(fleet.month) > 0;
-  const [bought, taken] = plan.cost && isOnExistingHosts(plan.cost) ? ["hosts", "room"] : ["servers", "machines"];
-  const kind = isBuying ? bought : taken;
-  const of = ({bought, totals}: Plan) =>
+  const [purchaseKind, usageKind] =
+    plan.cost && isOnExistingHosts(plan.cost) ? ["hosts", "room"] : ["servers", "machines"];
+  const kind = isBuying ? purchaseKind : usageKind;
+  const quantityFor = ({bought, totals}: Plan) =>
     (kind === "room" ? bought?.totals.vcpu : bought?.totals.instances) ?? totals.nodes;
-  const [now, then] = isBuying ? [ahead.money?.servers ?? 0, servers(fleet.month)] : [of(plan).plan, of(last).plan];
-  return formatMessage(catalog, `layouts-buy/${kind}`, {now, later: then > now && then, date: dateText(fleet.date)});
+  const [now, atHorizon] = isBuying
+    ? [forecast.money?.servers ?? 0, servers(fleet.month)]
+    : [quantityFor(plan).plan, quantityFor(last).plan];
+  return formatMessage(catalog, `layouts-buy/${kind}`, {
+    now,
+    later: atHorizon > now && atHorizon,
+    date: dateText(fleet.date)
+  });
 }
 
-/** What would cost less than the present layout, or else lose less with a region. */
-function comparedSentence(
-  [own, ...others]: readonly LayoutColumn[],
+/**
+ * Compares the current layout with the cheapest alternative that costs less, or else one with a smaller blast radius.
+ */
+function compareWithBestAlternative(
+  [current, ...others]: readonly LayoutColumn[],
   months: number,
   currency: Currency,
   catalog: Catalog
 ): string {
-  if (!own) return "";
+  if (!current) return "";
   const real = others.filter(({hypothetical}) => !hypothetical);
-  const cheaper = real.filter(({usd = 0}) => own.fault || usd < (own.usd ?? 0));
-  const safer = real.filter(({regionShare}) => regionShare < own.regionShare);
+  const cheaper = real.filter(({usd = 0}) => current.fault || usd < (current.usd ?? 0));
+  const safer = real.filter(({regionShare}) => regionShare < current.regionShare);
   const other = least(cheaper.length ? cheaper : safer, ({usd}) => usd);
-  const fillings = {label: tcoLabel(months), tco: formatMoney(own.usd ?? 0, currency)};
-  const first = formatMessage(catalog, `layouts/${cheaper.length ? "own" : "cheapest"}`, fillings);
+  const params = {label: tcoLabel(months), tco: formatMoney(current.usd ?? 0, currency)};
+  const first = formatMessage(catalog, `layouts/${cheaper.length ? "own" : "cheapest"}`, params);
   if (!other) return first;
-  const share = other.regionShare !== own.regionShare && formatPercent(other.regionShare);
-  const instead = {name: other.name, tco: formatMoney(other.usd ?? 0, currency), share};
-  return `${first} ${formatMessage(catalog, "layouts/other", {...instead, own: formatPercent(own.regionShare)})}`;
+  const share = other.regionShare !== current.regionShare && formatPercent(other.regionShare);
+  const alternative = {name: other.name, tco: formatMoney(other.usd ?? 0, currency), share};
+  return `${first} ${formatMessage(catalog, "layouts/other", {...alternative, own: formatPercent(current.regionShare)})}`;
 }

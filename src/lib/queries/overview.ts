@@ -1,4 +1,4 @@
-/** Computes the parts of the Overview that take many plans. They run in a worker, the forecast first. */
+// Computes the parts of the Overview that take many plans. They run in a worker, the forecast first.
 
 import type {AddedPurchase} from "../bom/bom.js";
 import {failureOf} from "../failure/failure.js";
@@ -14,36 +14,41 @@ import {describeReserveNow, findReservedPlan, type ReserveNow} from "../growth/r
 import {canaryOffer, managedOffer, platformShare, tierRows} from "../plan/tiers.js";
 import type {Scenario} from "../scenario/fields.js";
 
+/** The capacity, cost and action plan that the Overview page shows. */
 export interface Forecast extends Pick<Room, "enough" | "months" | "shortages"> {
-  /** `undefined` without prices. */
+  /** The headline costs, or `undefined` without prices. */
   readonly money: Money | undefined;
   readonly addedPurchase: AddedPurchase | undefined;
   readonly reserve: ReserveNow | undefined;
-  /** The fleet that `reserve` covers and the server model that it is planned on, from which a page can build its BOM. */
+  /**
+   * The fleet that `reserve` covers and the server model that it is planned on, from which a page can build its BOM.
+   */
   readonly reservedFor: {readonly scenario: Scenario; readonly server: string | undefined} | undefined;
   readonly actions: readonly Action[];
   /** Whether the hardware is enough and until when, in a sentence or two. */
   readonly verdict: string;
 }
 
-export function summarizeForecast(ahead: GrowthForecast): Forecast {
-  const {money, catalog} = ahead;
-  const {plan} = ahead.months[0] as GrowthMonth;
-  const {enough, months, shortages} = forecastHeadroom(ahead);
-  const reserved = findReservedPlan(ahead);
+/** Extracts the capacity, cost and action plan for the Overview page from a forecast. */
+export function summarizeForecast(forecast: GrowthForecast): Forecast {
+  const {money, catalog} = forecast;
+  const {plan} = forecast.months[0] as GrowthMonth;
+  const {enough, months, shortages} = forecastHeadroom(forecast);
+  const reserved = findReservedPlan(forecast);
   return {
     enough,
     months,
     shortages,
     money,
     addedPurchase: findAddedPurchase(plan, money),
-    reserve: describeReserveNow(ahead),
+    reserve: describeReserveNow(forecast),
     reservedFor: reserved && {scenario: reserved.scenario, server: reserved.cost?.hosts[0]?.server},
-    actions: scheduleActions(ahead, catalog),
-    verdict: [quotaWords(plan, catalog), answerOf(ahead).heading].filter(Boolean).join(" ")
+    actions: scheduleActions(forecast, catalog),
+    verdict: [quotaWords(plan, catalog), answerOf(forecast).heading].filter(Boolean).join(" ")
   };
 }
 
+/** The secondary results of the Overview page, which are computed after the forecast. */
 export interface OverviewDetails {
   readonly utilization: readonly RoomRow[];
   /** What switching a tier on would add, in words, by the id of each tier that is off. */
@@ -56,12 +61,13 @@ export interface OverviewDetails {
   readonly resilience: string;
 }
 
-export function computeOverviewDetails(ahead: GrowthForecast): OverviewDetails {
-  const {catalog} = ahead;
-  const {plan} = ahead.months[0] as GrowthMonth;
+/** Computes the utilization, optional tier prices and failure tolerance for the Overview page. */
+export function computeOverviewDetails(forecast: GrowthForecast): OverviewDetails {
+  const {catalog} = forecast;
+  const {plan} = forecast.months[0] as GrowthMonth;
   const prices = tierRows(plan, catalog).flatMap(({id, added}) => (added ? [[id, added.price]] : []));
   return {
-    utilization: forecastHeadroom(ahead).rows,
+    utilization: forecastHeadroom(forecast).rows,
     tierPrices: Object.fromEntries(prices),
     managed: managedOffer(plan, catalog),
     canary: canaryOffer(plan, catalog),

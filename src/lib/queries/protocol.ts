@@ -1,3 +1,5 @@
+// Defines the queries that pages send to the planning worker, and the type of each result.
+
 import type {PriceBookId} from "../catalog/price-books.js";
 import type {CostForecast} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
@@ -6,7 +8,7 @@ import type {ReserveNow} from "../growth/reserve.js";
 import type {DesignZone, SliderKind} from "../plan/design-zones.js";
 import type {GrowthRisk} from "../risk/growth-risk.js";
 import type {Risk} from "../risk/risk.js";
-import type {Outcome, outcomeAnswer} from "../risk/sensitivity.js";
+import type {Outcome, OutcomeAnswer} from "../risk/sensitivity.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import type {SliderRange} from "../scenario/slider-range.js";
 import type {FleetInput, FleetSummary} from "../sweep/fleet-summary.js";
@@ -14,37 +16,41 @@ import type {MarginalCost} from "../whatif/marginal-cost.js";
 import type {LayoutsAhead} from "./layout-forecast.js";
 import type {Forecast, OverviewDetails} from "./overview.js";
 
-/** Which plan is asked about. It travels to a worker, and so holds data alone. */
+/** The scenario, uncertainty and prices that a query applies to. It is plain data, because it is sent to a worker. */
 export interface RiskSetting {
   readonly input: ScenarioInput;
-  /** Marks, draws and seed as a link has them; what else stands there is left alone. */
+  /** A URL query with the simulation settings. Any other parameters in it are ignored. */
   readonly uncertainty: string;
-  /** The price book; without one there is no cost. */
+  /** The price book, optionally with the user's own prices. Without it, results have no cost. */
   readonly book?: {readonly id: PriceBookId; readonly own?: {readonly name: string; readonly text: string}};
 }
 
+/** A request to the planning worker. `about` selects the calculation. */
 export type Question =
   | {readonly about: "fleets"; readonly fleets: readonly FleetInput[]; readonly isPriced: boolean}
   | {readonly about: "risk"}
   | {readonly about: "marginal"}
-  | ({readonly about: "cost" | "limits"} & SeenFrom)
+  | ({readonly about: "cost" | "limits"} & DatedQuery)
   | {readonly about: "outcome"; readonly outcome: Outcome}
-  | ({readonly about: "growth"} & SeenFrom)
+  | ({readonly about: "growth"} & DatedQuery)
   | {readonly about: "zones"; readonly kind: SliderKind; readonly range: SliderRange}
-  | ({readonly about: "forecast" | "overview" | "layouts" | "money" | "budget"} & SeenFrom);
+  | ({readonly about: "forecast" | "overview" | "layouts" | "money" | "budget"} & DatedQuery);
 
-interface SeenFrom {
+interface DatedQuery {
   readonly today: string;
 }
 
+/** The name of a calculation that the planning worker can run. */
 export type Subject = Question["about"];
 
+/** The simulation results that the worker returns, without the plan and parameters that a page already has. */
 export type RiskSummary = Omit<Risk, "plan" | "parameters">;
 
+/** The result type of each kind of worker query. */
 export interface Answers {
-  /** With a sentence for each mark that cannot be used for this plan. */
+  /** The simulation results, with a message for each of the user's ranges that does not apply to the plan. */
   readonly risk: {readonly risk: RiskSummary; readonly problems: readonly string[]};
-  readonly outcome: ReturnType<typeof outcomeAnswer>;
+  readonly outcome: OutcomeAnswer;
   readonly growth: GrowthRisk;
   readonly zones: readonly DesignZone[];
   readonly fleets: readonly FleetSummary[];
@@ -58,12 +64,14 @@ export interface Answers {
   readonly limits: LimitsForecast;
 }
 
+/** The display name and unit of a simulation outcome. */
 export interface OutcomeWords {
   readonly outcome: Outcome;
   readonly name: string;
   readonly unit: string;
 }
 
+/** The display names and units of the plan results that can be analyzed. */
 export const resultWords = [
   {outcome: "month", name: "Amortized monthly", unit: "USD a month"},
   {outcome: "nodes", name: "Nodes required", unit: "nodes"},
@@ -74,13 +82,18 @@ export const resultWords = [
   {outcome: "managementClusters", name: "Management clusters", unit: "management clusters"}
 ] as const satisfies readonly OutcomeWords[];
 
+/** Lists the outcomes that a simulation has values for: the plan's results, followed by its limits. */
 export function outcomesOf({results, limits}: Pick<RiskSummary, "results" | "limits">): OutcomeWords[] {
-  const there = resultWords.filter(({outcome}) => outcome === "managementClusters" || results[outcome] !== undefined);
-  const ofLimits = limits.map(({id, label}): OutcomeWords => ({outcome: `limit/${id}`, name: label, unit: "used"}));
-  return [...there, ...ofLimits];
+  const available = resultWords.filter(
+    ({outcome}) => outcome === "managementClusters" || results[outcome] !== undefined
+  );
+  const limitOutcomes = limits.map(
+    ({id, label}): OutcomeWords => ({outcome: `limit/${id}`, name: label, unit: "used"})
+  );
+  return [...available, ...limitOutcomes];
 }
 
-/** The unit beside a name that does not begin with it, as "Nodes needed" does. */
+/** Returns the unit to show after an outcome's name, or `undefined` if the name already begins with it. */
 export function unitBeside({name, unit}: Pick<OutcomeWords, "name" | "unit">): string | undefined {
   if (unit.startsWith("USD")) return "USD";
   return name.toLowerCase().startsWith(unit.toLowerCase()) ? undefined : unit;

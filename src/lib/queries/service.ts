@@ -1,3 +1,5 @@
+// Answers the queries that pages send to the planning worker. Each calculation's code is loaded on first use.
+
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {memoize} from "../engine/memoize.js";
@@ -9,76 +11,84 @@ import {summarizeFleets} from "../sweep/fleet-summary.js";
 import type {Answers, Question, RiskSetting, Subject} from "./protocol.js";
 import type {Drawn} from "./simulation.js";
 
-interface RiskTables {
+interface CatalogLoaders {
   readonly catalog: () => Promise<Catalog>;
   readonly book: (id: PriceBookId) => Promise<PriceBook>;
 }
 
+/** The service that runs slow calculations for the pages, normally inside a worker. */
 export interface RiskService {
-  /** @throws Error where a table cannot be had */
-  answer<S extends Subject>(setting: RiskSetting, question: Question & {readonly about: S}): Promise<Answers[S]>;
+  /**
+   * Runs one query against a scenario.
+   *
+   * @throws Error if the catalog or a price book cannot be loaded
+   */
+  answer<S extends Subject>(setting: RiskSetting, query: Question & {readonly about: S}): Promise<Answers[S]>;
 }
 
-/** The draws of the last setting are kept, so that only the first question about it takes its time. */
-export function riskService(tables: RiskTables): RiskService {
-  const catalogFor = catalogs(tables);
-  let [known, drawn]: [string, Drawn | undefined] = ["", undefined];
+/** Creates the query service. It caches the latest simulation, so only the first query about a scenario is slow. */
+export function riskService(tables: CatalogLoaders): RiskService {
+  const catalogFor = createCatalogCache(tables);
+  let simulationKey: string | undefined;
+  let simulation: Drawn | undefined;
 
-  async function drawnFor(setting: RiskSetting): Promise<Drawn> {
+  async function getSimulation(setting: RiskSetting): Promise<Drawn> {
     const key = JSON.stringify(setting);
-    if (key !== known || !drawn) {
-      drawn = (await import("./simulation.js")).draw(setting, await catalogFor(setting));
-      known = key;
+    if (key !== simulationKey || !simulation) {
+      simulation = (await import("./simulation.js")).draw(setting, await catalogFor(setting));
+      simulationKey = key;
     }
-    return drawn;
+    return simulation;
   }
 
-  async function answer(setting: RiskSetting, question: Question): Promise<Answers[Subject]> {
-    if (question.about === "risk" || question.about === "outcome" || question.about === "growth")
-      return (await import("./simulation.js")).answerFrom(await drawnFor(setting), question);
+  async function answer(setting: RiskSetting, query: Question): Promise<Answers[Subject]> {
+    if (query.about === "risk" || query.about === "outcome" || query.about === "growth")
+      return (await import("./simulation.js")).answerFrom(await getSimulation(setting), query);
+
     const {input, uncertainty} = setting;
     const catalog = await catalogFor(setting);
-    if (question.about === "layouts")
-      return (await import("./layout-forecast.js")).layoutsAhead(input, catalog, question.today);
-    if (question.about === "zones")
-      return findDesignZones(completeScenario(input, catalog), question.kind, question.range, catalog);
-    if (question.about === "fleets") return summarizeFleets(input, question.fleets, catalog, question.isPriced);
-    if (question.about === "marginal")
+    if (query.about === "layouts")
+      return (await import("./layout-forecast.js")).layoutsAhead(input, catalog, query.today);
+    if (query.about === "zones")
+      return findDesignZones(completeScenario(input, catalog), query.kind, query.range, catalog);
+    if (query.about === "fleets") return summarizeFleets(input, query.fleets, catalog, query.isPriced);
+    if (query.about === "marginal")
       return (await import("../whatif/marginal-cost.js")).computeMarginalCost(input, catalog);
-    const ahead = grown(input, catalog, question.today);
-    if (question.about === "cost") return (await import("../growth/annual-cost.js")).forecastCost(ahead);
-    if (question.about === "limits") return (await import("../growth/limits-forecast.js")).forecastLimits(ahead);
-    if (question.about === "forecast") return (await import("./overview.js")).summarizeForecast(ahead);
-    if (question.about === "overview") return (await import("./overview.js")).computeOverviewDetails(ahead);
-    if (question.about === "money")
-      return {money: ahead.money, payments: ahead.payments, reserve: describeReserveNow(ahead)};
-    return (await import("../risk/budget.js")).budgetFor(ahead, uncertainty);
+
+    const forecast = forecastCached(input, catalog, query.today);
+    if (query.about === "cost") return (await import("../growth/annual-cost.js")).forecastCost(forecast);
+    if (query.about === "limits") return (await import("../growth/limits-forecast.js")).forecastLimits(forecast);
+    if (query.about === "forecast") return (await import("./overview.js")).summarizeForecast(forecast);
+    if (query.about === "overview") return (await import("./overview.js")).computeOverviewDetails(forecast);
+    if (query.about === "money")
+      return {money: forecast.money, payments: forecast.payments, reserve: describeReserveNow(forecast)};
+    return (await import("../risk/budget.js")).budgetFor(forecast, uncertainty);
   }
 
   return {answer: answer as RiskService["answer"]};
 }
 
-/** Of the last fleet, about which several questions come. */
-const grown = memoize(
+/** The latest forecast is cached, because a page sends several queries about the same scenario. */
+const forecastCached = memoize(
   (input: RiskSetting["input"], catalog: Catalog, today: string) => forecastGrowth(input, catalog, today),
   (input, catalog, today) => [catalog, JSON.stringify([input, today])],
   1
 );
 
-function catalogs({catalog, book}: RiskTables): (setting: RiskSetting) => Promise<Catalog> {
-  const made = new Map<string, Promise<Catalog>>();
-  const make = async ({book: asked}: RiskSetting): Promise<Catalog> => {
-    if (!asked) return catalog();
-    const [tables, shipped] = await Promise.all([catalog(), book(asked.id)]);
-    if (!asked.own) return {...tables, prices: shipped};
+function createCatalogCache({catalog, book}: CatalogLoaders): (setting: RiskSetting) => Promise<Catalog> {
+  const cache = new Map<string, Promise<Catalog>>();
+  const load = async ({book: requested}: RiskSetting): Promise<Catalog> => {
+    if (!requested) return catalog();
+    const [tables, shipped] = await Promise.all([catalog(), book(requested.id)]);
+    if (!requested.own) return {...tables, prices: shipped};
     const {withOwnBook} = await import("../cost/custom-price-book.js");
-    return {...tables, prices: withOwnBook(asked.own.text, shipped, asked.own.name)};
+    return {...tables, prices: withOwnBook(requested.own.text, shipped, requested.own.name)};
   };
   return (setting) => {
     const key = JSON.stringify(setting.book ?? null);
-    const known = made.get(key) ?? make(setting);
-    made.set(key, known);
-    known.catch(() => made.delete(key)); // the next question tries again
-    return known;
+    const pending = cache.get(key) ?? load(setting);
+    cache.set(key, pending);
+    pending.catch(() => cache.delete(key)); // The next query retries a failed load.
+    return pending;
   };
 }

@@ -1,4 +1,4 @@
-/** Answers that take thousands of drawn plans; a page that asks for none does not load them. */
+// Answers the queries that need a Monte Carlo simulation. A page that sends none of them never loads this module.
 
 import type {Catalog} from "../catalog/tables.js";
 import {memoize} from "../engine/memoize.js";
@@ -8,39 +8,51 @@ import type {GrowthRisk} from "../risk/growth-risk.js";
 import {growthRisk} from "../risk/growth-risk.js";
 import {parseUncertainty} from "../risk/link.js";
 import {validSpreads} from "../risk/marks.js";
-import {parametersOf} from "../risk/parameters.js";
-import {riskOf} from "../risk/risk.js";
-import {endsOf, outcomeAnswer} from "../risk/sensitivity.js";
+import {parametersOf, type UserSpreads} from "../risk/parameters.js";
+import {type RiskRun, riskOf} from "../risk/risk.js";
+import {type Ends, endsOf, outcomeAnswer} from "../risk/sensitivity.js";
 import type {Answers, Question, RiskSetting, Subject} from "./protocol.js";
 
-export type Drawn = ReturnType<typeof draw>;
+/** A completed simulation of one scenario, from which several queries can be answered. */
+export interface Drawn {
+  readonly catalog: Catalog;
+  readonly run: RiskRun;
+  /** Returns the plans at both ends of each parameter's range, computing them on first use. */
+  readonly ends: () => Ends;
+  /** The user's distributions that apply to the plan. */
+  readonly marks: UserSpreads;
+  /** A message for each of the user's distributions that was ignored. */
+  readonly problems: readonly string[];
+}
 
-type GrowthQuestion = Question & {readonly about: "growth"};
+type GrowthQuery = Question & {readonly about: "growth"};
 
-export function draw({input, uncertainty}: RiskSetting, catalog: Catalog) {
-  const {uncertainty: asked} = parseUncertainty(uncertainty);
+/** Simulates a scenario with the uncertainty settings of its link. */
+export function draw({input, uncertainty}: RiskSetting, catalog: Catalog): Drawn {
+  const {uncertainty: requested} = parseUncertainty(uncertainty);
   const planned = plan(input, catalog);
-  const {marks, problems} = validSpreads(asked.marks, parametersOf(planned, catalog, {}));
-  const run = riskOf(input, catalog, {marks, seed: asked.seed, draws: asked.draws});
+  const {marks, problems} = validSpreads(requested.marks, parametersOf(planned, catalog, {}));
+  const run = riskOf(input, catalog, {marks, seed: requested.seed, draws: requested.draws});
   return {catalog, run, ends: memoize(() => endsOf(input, catalog, run.risk.parameters)), marks, problems};
 }
 
+/** Answers a risk, sensitivity or growth query from a completed simulation. */
 export function answerFrom(
-  drawn: Drawn,
-  question: Extract<Question, {about: "risk" | "outcome" | "growth"}>
+  simulation: Drawn,
+  query: Extract<Question, {about: "risk" | "outcome" | "growth"}>
 ): Answers[Subject] {
-  const {run, problems} = drawn;
-  if (question.about === "outcome") return outcomeAnswer(question.outcome, run, drawn.ends());
-  if (question.about === "growth") return growthAnswer(question, drawn);
+  const {run, problems} = simulation;
+  if (query.about === "outcome") return outcomeAnswer(query.outcome, run, simulation.ends());
+  if (query.about === "growth") return answerGrowthQuery(query, simulation);
   const {plan: _plan, parameters: _parameters, ...risk} = run.risk;
   return {risk, problems};
 }
 
-/** Months take one another's place: fewer draws than of one plan tell as much, since a draw is the same in all of them. */
-const GROWTH_DRAWS = 500;
+/** A forecast needs fewer simulations than a single plan, because every month reuses the same samples. */
+const MAX_GROWTH_SIMULATIONS = 500;
 
-function growthAnswer({today}: GrowthQuestion, {catalog, run, marks}: Drawn): GrowthRisk {
-  const from = resolveGrowthSettings(run.risk.plan.scenario, today);
+function answerGrowthQuery({today}: GrowthQuery, {catalog, run, marks}: Drawn): GrowthRisk {
+  const growth = resolveGrowthSettings(run.risk.plan.scenario, today);
   const {draws, seed} = run.risk;
-  return growthRisk(from, catalog, {marks, seed, draws: Math.min(draws, GROWTH_DRAWS)});
+  return growthRisk(growth, catalog, {marks, seed, draws: Math.min(draws, MAX_GROWTH_SIMULATIONS)});
 }

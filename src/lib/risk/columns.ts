@@ -1,3 +1,6 @@
+// Evaluates the model for many simulations at once. Each uncertain number is a column with one value per simulation,
+// and simulations that take a different branch are set aside for a later run.
+
 import {largest, product, smallest} from "../engine/common-formulas.js";
 import type {Formula} from "../engine/formula.js";
 import {type Series, workOutAll} from "../engine/formula-compiler.js";
@@ -7,122 +10,141 @@ import {fields, type Scenario} from "../scenario/fields.js";
 import {interpolated, unrounded} from "../sizing/base/guide.js";
 import type {Parameter, UncertainField} from "./parameters.js";
 
-/** A number of the model in many draws: the same in all of them, or a column with a value for each. */
+/** A model value across simulations: one number if it is the same in all of them, or else a column of values. */
 export type Drawn = number | SampleColumn;
 
-/** Choices with more terms than these are worth remembering by their terms: they fit instances or pack hosts. */
-const CHEAP_TERMS = 6;
+/** A choice with more operands than this selects instances or packs hosts, which is slow enough to be worth caching. */
+const MAX_UNCACHED_OPERANDS = 6;
+
+/** One evaluation of the model over a batch of simulations. */
+export interface ColumnRun {
+  readonly evaluator: Evaluator<Drawn>;
+  /** Returns the positions of the simulations that have taken the majority branch at every choice so far. */
+  readonly active: () => Int32Array;
+  /** Returns the positions of the simulations that must be run again, grouped by the branch that they took. */
+  readonly deferred: () => readonly Int32Array[];
+}
 
 /**
- * A way of working out over columns. Numbers that are the same in all draws stay numbers, and the same formula over the same
- * terms is computed once.
+ * Starts evaluating the model over columns. A value that is the same in all simulations stays a plain number, and each
+ * formula is computed only once for the same operands.
  *
- * @param leaves the inputs and cells of the model: drawn ones as columns, the others as they are
- * @param draws the number of draws in the run
+ * @param leaves creates the readers for scenario inputs and table cells, which return sampled values as columns
+ * @param draws the number of simulations in the run
  */
-export function startRun(leaves: (apply: Apply) => ModelInputs, draws: number, nextColumn: () => SampleColumn) {
-  let alive: Int32Array = Int32Array.from({length: draws}, (_, index) => index);
-  const aside: Int32Array[] = [];
+export function startRun(
+  leaves: (apply: ApplyFormula) => ModelInputs,
+  draws: number,
+  nextColumn: () => SampleColumn
+): ColumnRun {
+  let active: Int32Array = Int32Array.from({length: draws}, (_, index) => index);
+  const deferred: Int32Array[] = [];
 
-  const first = ({values}: SampleColumn) => values[alive[0] ?? 0] ?? 0;
-  const compute = (rule: Formula, terms: readonly Drawn[]): Drawn => {
+  const first = ({values}: SampleColumn) => values[active[0] ?? 0] ?? 0;
+  const compute = (formula: Formula, operands: readonly Drawn[]): Drawn => {
     const column = nextColumn();
-    fill(column.values, rule, terms, alive);
-    return sameEverywhere(column.values, alive) ? first(column) : column;
+    fillColumn(column.values, formula, operands, active);
+    return isConstant(column.values, active) ? first(column) : column;
   };
 
-  const known = memoize(compute, (rule, terms) => [rule, terms.map(nameOf).join()], Infinity);
-  const apply: Apply = (rule, terms) => (terms.every(isNumber) ? rule.apply(...terms) : known(rule, terms));
+  const computeCached = memoize(compute, (formula, operands) => [formula, operands.map(toCacheKey).join()], Infinity);
+  const apply: ApplyFormula = (formula, operands) =>
+    operands.every(isNumber) ? formula.apply(...operands) : computeCached(formula, operands);
 
-  /** Goes on with the draws that choose as most do, and puts the others aside. */
-  const most = <T>(choiceAt: (draw: number) => T): T => {
-    const usual = choiceAt(alive[0] as number);
-    const agreeing = alive.findIndex((draw, index) => index > 0 && choiceAt(draw) !== usual);
-    if (agreeing < 0) return usual; // as most often
-    const byChoice = new Map([[usual, Array.from(alive.subarray(0, agreeing))]]);
-    for (const draw of alive.subarray(agreeing)) {
+  /** Continues with the simulations that make the most common choice, and defers the others. */
+  const followMajority = <T>(choiceAt: (draw: number) => T): T => {
+    const firstChoice = choiceAt(active[0] as number);
+    const firstDissenter = active.findIndex((draw, index) => index > 0 && choiceAt(draw) !== firstChoice);
+    if (firstDissenter < 0) return firstChoice; // In the common case, all simulations agree.
+
+    const byChoice = new Map([[firstChoice, Array.from(active.subarray(0, firstDissenter))]]);
+    for (const draw of active.subarray(firstDissenter)) {
       const choice = choiceAt(draw);
       if (!byChoice.get(choice)?.push(draw)) byChoice.set(choice, [draw]);
     }
-    const [likeliest, ...others] = [...byChoice].sort(([, a], [, b]) => b.length - a.length);
-    const [choice, draws] = likeliest as [T, number[]];
-    aside.push(...others.map(([, draws]) => Int32Array.from(draws)));
-    alive = Int32Array.from(draws);
+
+    const [majority, ...others] = [...byChoice].sort(([, a], [, b]) => b.length - a.length);
+    const [choice, draws] = majority as [T, number[]];
+    deferred.push(...others.map(([, draws]) => Int32Array.from(draws)));
+    active = Int32Array.from(draws);
     return choice;
   };
 
-  const way: Evaluator<Drawn> = {
+  const evaluator: Evaluator<Drawn> = {
     ...leaves(apply),
     apply,
-    choose: (pick, terms) => (terms.every(isNumber) ? pick(...terms) : most(choiceAt(pick, terms, alive))),
-    always: (test, terms) => {
-      if (terms.every(isNumber)) return test(...terms);
-      const numbers = numbersAt(terms);
-      return alive.every((draw) => test(...numbers(draw)));
+    choose: (pick, operands) =>
+      operands.every(isNumber) ? pick(...operands) : followMajority(createChoiceReader(pick, operands, active)),
+    always: (test, operands) => {
+      if (operands.every(isNumber)) return test(...operands);
+      const numbers = createOperandReader(operands);
+      return active.every((draw) => test(...numbers(draw)));
     },
     placedAt: (_place, value) => value,
     shown: first
   };
-  return {
-    way,
-    alive: () => alive,
-    /** Positions of those that choose otherwise than most, together as long as they chose alike, to be run again. */
-    aside: () => aside as readonly Int32Array[]
-  };
+  return {evaluator, active: () => active, deferred: () => deferred};
 }
 
 const isNumber = (value: Drawn) => typeof value === "number";
 
-const nameOf = (value: Drawn) => (isNumber(value) ? value : `#${value.id}`);
+const toCacheKey = (value: Drawn) => (isNumber(value) ? value : `#${value.id}`);
 
-function sameEverywhere(values: Float64Array, alive: Int32Array): boolean {
-  const first = values[alive[0] ?? 0];
-  for (let i = 1; i < alive.length; i++) if (values[alive[i] as number] !== first) return false;
+function isConstant(values: Float64Array, active: Int32Array): boolean {
+  const first = values[active[0] ?? 0];
+  for (let i = 1; i < active.length; i++) if (values[active[i] as number] !== first) return false;
   return true;
 }
 
-function seriesOf(term: Drawn): Series {
-  return isNumber(term) ? {values: Float64Array.of(term), step: 0} : {values: term.values, step: 1};
+function toSeries(operand: Drawn): Series {
+  return isNumber(operand) ? {values: Float64Array.of(operand), step: 0} : {values: operand.values, step: 1};
 }
 
-function fill(out: Float64Array, {apply, calculation}: Formula, terms: readonly Drawn[], alive: Int32Array): void {
-  const numbers = numbersAt(terms);
-  if (calculation) workOutAll(out, calculation(terms.length), terms.map(seriesOf), alive);
-  else for (const draw of alive) out[draw] = apply(...numbers(draw));
+function fillColumn(
+  out: Float64Array,
+  {apply, calculation}: Formula,
+  operands: readonly Drawn[],
+  active: Int32Array
+): void {
+  const numbers = createOperandReader(operands);
+  if (calculation) workOutAll(out, calculation(operands.length), operands.map(toSeries), active);
+  else for (const draw of active) out[draw] = apply(...numbers(draw));
 }
 
-/** The terms in a draw; one list serves all draws, so that none is made for each. */
-function numbersAt(terms: readonly Drawn[]): (draw: number) => number[] {
-  const numbers = terms.map((term) => (isNumber(term) ? term : 0));
-  const columns = terms.flatMap((term, place) => (isNumber(term) ? [] : [{place, values: term.values}]));
+/** Returns a reader for the operands of one simulation. It reuses a single array to avoid allocations. */
+function createOperandReader(operands: readonly Drawn[]): (draw: number) => number[] {
+  const numbers = operands.map((operand) => (isNumber(operand) ? operand : 0));
+  const columns = operands.flatMap((operand, position) =>
+    isNumber(operand) ? [] : [{place: position, values: operand.values}]
+  );
   return (draw) => {
-    for (const {place, values} of columns) numbers[place] = values[draw] as number;
+    for (const {place: position, values} of columns) numbers[position] = values[draw] as number;
     return numbers;
   };
 }
 
-function choiceAt<T>(
+function createChoiceReader<T>(
   pick: (...numbers: number[]) => T,
-  terms: readonly Drawn[],
-  alive: Int32Array
+  operands: readonly Drawn[],
+  active: Int32Array
 ): (draw: number) => T {
-  const numbers = numbersAt(terms);
+  const numbers = createOperandReader(operands);
   const choice = (draw: number) => pick(...numbers(draw));
-  if (terms.length <= CHEAP_TERMS) return choice;
-  const columns = [...new Set(terms.flatMap((term) => (isNumber(term) ? [] : term.values)))];
+  if (operands.length <= MAX_UNCACHED_OPERANDS) return choice;
+  const columns = [...new Set(operands.flatMap((operand) => (isNumber(operand) ? [] : operand.values)))];
   const valuesAt = (draw: number) => columns.map((values) => values[draw]);
-  return columns.every((values) => repeats(values, alive)) ? memoize(choice, valuesAt, Infinity) : choice;
+  return columns.every((values) => hasRepeats(values, active)) ? memoize(choice, valuesAt, Infinity) : choice;
 }
 
-/** So many draws show whether the values of a column repeat. */
-const TRIAL = 64;
+/** This many simulations are sampled to decide whether the values of a column repeat. */
+const REPEAT_SAMPLE_SIZE = 64;
 
-function repeats(values: Float64Array, alive: Int32Array): boolean {
-  const tried = alive.subarray(0, TRIAL);
-  return new Set(Array.from(tried, (draw) => values[draw])).size < tried.length;
+function hasRepeats(values: Float64Array, active: Int32Array): boolean {
+  const sample = active.subarray(0, REPEAT_SAMPLE_SIZE);
+  return new Set(Array.from(sample, (draw) => values[draw])).size < sample.length;
 }
 
-type Apply = (rule: Formula, terms: readonly Drawn[]) => Drawn;
+type ApplyFormula = (formula: Formula, operands: readonly Drawn[]) => Drawn;
 
 type ModelInputs = Pick<Evaluator<Drawn>, "fromScenario" | "fromTable">;
 
@@ -130,26 +152,27 @@ const levels: readonly string[] = ["low", "likely", "high"];
 const rangeColumn = /^(nodes|vcpu|memoryGiB|storageGB|objectTB|overhead)(Low|High)$/;
 
 /**
- * Inputs and cells in which parameters have their drawn values, and all others are as they are.
+ * Creates readers for scenario inputs and table cells that substitute sampled values for the uncertain parameters.
  *
- * @param density machines for each cluster, where the scenario gives no machines of its own
- * @param value the drawn value of a parameter, by its place in the list
+ * @param density the machines per cluster, or `undefined` if the scenario sets its own machine count
+ * @param value returns the sampled value of the parameter at an index
  */
 export function modelInputsFrom(
   scenario: Scenario,
   density: number | undefined,
   parameters: readonly Parameter[],
   value: (parameter: number) => Drawn,
-  apply: Apply
+  apply: ApplyFormula
 ): ModelInputs {
-  const {rows, drawn, factor} = placesOf(parameters);
-  const given = (field: UncertainField): Drawn => {
-    const parameter = drawn.get(field);
+  const {rows, drawn: sampledFields, factor} = indexParameters(parameters);
+  const readField = (field: UncertainField): Drawn => {
+    const parameter = sampledFields.get(field);
     return parameter === undefined ? Number(scenario[field]) : value(parameter);
   };
   const machines = (): Drawn => {
-    if (density === undefined || drawn.has("machines")) return apply(largest, [given("clusters"), given("machines")]);
-    return apply(smallest, [apply(product, [given("clusters"), density]), fields.machines.max]);
+    if (density === undefined || sampledFields.has("machines"))
+      return apply(largest, [readField("clusters"), readField("machines")]);
+    return apply(smallest, [apply(product, [readField("clusters"), density]), fields.machines.max]);
   };
   const inRange = (parameter: number, file: string, row: SourcedRow, column: string): Drawn | undefined => {
     const [, stem] = rangeColumn.exec(column) ?? [];
@@ -158,30 +181,31 @@ export function modelInputsFrom(
     const between = stem === "overhead" ? unrounded : interpolated;
     return apply(between, [value(parameter), end("Low"), end("High")]);
   };
+
   return {
-    fromScenario: (field, _label, _unit, plain) => {
-      if (plain !== scenario[field as UncertainField]) return plain;
-      if (field === "machines" && (drawn.has("clusters") || drawn.has("machines"))) return machines();
-      return drawn.has(field) ? given(field as UncertainField) : plain;
+    fromScenario: (field, _label, _unit, baseValue) => {
+      if (baseValue !== scenario[field as UncertainField]) return baseValue;
+      if (field === "machines" && (sampledFields.has("clusters") || sampledFields.has("machines"))) return machines();
+      return sampledFields.has(field) ? readField(field as UncertainField) : baseValue;
     },
     fromTable: (file, row, column) => {
-      const plain = numberEvaluator.fromTable(file, row, column);
-      const place = rows.get(row);
-      if (place?.way === "value" && levels.includes(column)) return value(place.parameter);
-      if (place?.way === "share") return inRange(place.parameter, file, row, column) ?? plain;
-      return factor !== undefined && column === "usd" ? apply(product, [plain, value(factor)]) : plain;
+      const baseValue = numberEvaluator.fromTable(file, row, column);
+      const entry = rows.get(row);
+      if (entry?.way === "value" && levels.includes(column)) return value(entry.parameter);
+      if (entry?.way === "share") return inRange(entry.parameter, file, row, column) ?? baseValue;
+      return factor !== undefined && column === "usd" ? apply(product, [baseValue, value(factor)]) : baseValue;
     }
   };
 }
 
-function placesOf(parameters: readonly Parameter[]) {
+function indexParameters(parameters: readonly Parameter[]) {
   const rows = new Map<SourcedRow, {parameter: number; way: "value" | "share"}>();
-  const drawn = new Map<string, number>();
+  const sampledFields = new Map<string, number>();
   let factor: number | undefined;
   parameters.forEach(({enters}, parameter) => {
     if (enters.way === "factor") factor = parameter;
-    else if (enters.way === "input") drawn.set(enters.field, parameter);
+    else if (enters.way === "input") sampledFields.set(enters.field, parameter);
     else if (enters.way !== "growth") rows.set(enters.row, {parameter, way: enters.way});
   });
-  return {rows, drawn, factor};
+  return {rows, drawn: sampledFields, factor};
 }

@@ -1,3 +1,5 @@
+// Runs the Monte Carlo simulation: samples the uncertain parameters, plans every sample, and records the results.
+
 import {sort} from "d3-array";
 import {uniformFloat64} from "pure-rand/distribution/uniformFloat64";
 import {uniformInt} from "pure-rand/distribution/uniformInt";
@@ -8,152 +10,185 @@ import {monthlyCost} from "../cost/cost.js";
 import {pricingFor} from "../cost/pricing.js";
 import type {Formula} from "../engine/formula.js";
 import {memoize} from "../engine/memoize.js";
-import {type Evaluator, type Holding, numberEvaluator, type SampleColumn, withEvaluator} from "../engine/value.js";
+import {
+  type Evaluator,
+  type Holding,
+  numberEvaluator,
+  type SampleColumn,
+  type Value,
+  withEvaluator
+} from "../engine/value.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario, defaultMachines} from "../scenario/scenario.js";
-import {sizeFleet} from "../sizing/fleet/size-fleet.js";
+import {type FiguresValues, sizeFleet} from "../sizing/fleet/size-fleet.js";
 import {checksum} from "../text/parse.js";
 import {type Drawn, modelInputsFrom, startRun} from "./columns.js";
 import {pointsOf, quantilesOf, quantilesOfFigure, quantilesOfPrice} from "./distributions.js";
 import {boundsOf, type Parameter} from "./parameters.js";
 
+/** The hardware totals that are recorded for each simulation. */
 export const hardwareKeys = ["nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
+/** The costs that are recorded for each simulation: amortized monthly, upfront and recurring. */
 export const costKeys = ["month", "upfront", "eachMonth"] as const;
-/** What is kept of each draw's plan; USD are NaN where no price book is at hand. */
+/** All plan results that are recorded for each simulation. */
 export const resultKeys = [...hardwareKeys, "managementClusters", ...costKeys, "tier"] as const;
+/** The name of one recorded simulation result. */
 export type ResultKey = (typeof resultKeys)[number];
 
+/** The parameter values for a set of simulations. */
 export interface Draws {
   readonly count: number;
   readonly parameters: readonly Parameter[];
-  /** Values of a parameter, by its place in the list. */
+  /** Returns the value in each simulation of the parameter at an index. */
   readonly valuesOf: (parameter: number) => Float64Array;
 }
 
-export type DrawnPlans = ReturnType<typeof drawPlans>;
+/** The results of a set of simulations. Each array has one value per simulation. */
+export interface DrawnPlans {
+  readonly count: number;
+  /** The values of each result. Costs are in USD, and are NaN without a price book. */
+  readonly results: Readonly<Record<ResultKey, Float64Array>>;
+  /** The utilization of each limit by its ID. It is NaN in simulations to which the limit does not apply. */
+  readonly utilisation: ReadonlyMap<string, Float64Array>;
+  /** The number of management clusters that the limits of each class require. */
+  readonly needed: Readonly<Record<LimitClass, Float64Array>>;
+  /** The most utilized limit, as an index into `limitIds`. */
+  readonly binding: Int16Array;
+  readonly limitIds: readonly string[];
+  /** The number of simulations whose cost omits an item that has no price. */
+  readonly incomplete: number;
+  /** The indexes of the parameters that any of the plans depends on. */
+  readonly used: ReadonlySet<number>;
+}
 
-/** Groups with fewer draws than this are planned one by one: a run over columns would not be faster. */
-const FEW = 3;
+/** A smaller group of simulations is planned one at a time, because evaluating columns would not be faster. */
+const MIN_BATCH_SIZE = 3;
 
-/** The plan of every draw: each gives what plan() gives for it. */
-export function drawPlans(input: ScenarioInput, catalog: Catalog, draws: Draws) {
-  const recorder = recordOf(draws.count, catalog);
-  /** Places of the parameters that the plans of the draws rest on. */
-  const used = planDraws(input, catalog, draws, recorder.record);
+/** Plans every simulation. Each result equals what `plan()` returns for the same parameter values. */
+export function drawPlans(input: ScenarioInput, catalog: Catalog, draws: Draws): DrawnPlans {
+  const recorder = createRecorder(draws.count, catalog);
+  const used = runSimulations(input, catalog, draws, recorder.record);
   return {...recorder.plans(), used};
 }
 
-/** USD a month of every draw, NaN where no price book is at hand. */
+/** Returns the amortized monthly cost of every simulation in USD. The values are NaN without a price book. */
 export function drawMonths(input: ScenarioInput, catalog: Catalog, draws: Draws): Float64Array {
   const months = new Float64Array(draws.count).fill(Number.NaN);
-  planDraws(input, catalog, draws, ({month}, group, places) => {
-    if (month !== undefined) keep(months, month, group, places);
+  runSimulations(input, catalog, draws, ({month}, group, positions) => {
+    if (month !== undefined) copyResults(months, month, group, positions);
   });
   return months;
 }
 
-type TakePlan = (run: Holding<FigureRun, Drawn>, group: Int32Array, places: Int32Array) => void;
+type RecordResults = (run: Holding<FigureRun, Drawn>, group: Int32Array, positions: Int32Array) => void;
 
 /**
- * Plans every draw. All are planned at once, formula by formula; draws whose plan takes another course (another tier,
- * another instance, more hosts) are put aside and planned together.
+ * Plans all simulations together, one formula at a time. Simulations that take another branch, such as a different
+ * tier, instance type or host count, are deferred and planned as a group of their own.
  *
- * @returns places of the parameters that the plans rest on
+ * @returns the indexes of the parameters that the plans depend on
  */
-function planDraws(input: ScenarioInput, catalog: Catalog, draws: Draws, record: TakePlan): ReadonlySet<number> {
+function runSimulations(
+  input: ScenarioInput,
+  catalog: Catalog,
+  draws: Draws,
+  record: RecordResults
+): ReadonlySet<number> {
   const scenario = completeScenario(input, catalog);
   const density = input.machines === undefined && !input.classes?.length ? defaultMachines(1, catalog) : undefined;
-  // those of a finished run are used again, since a run makes hundreds
+
+  // A run creates hundreds of columns, so later runs reuse them.
   const columnAt = memoize(
     (id: number): SampleColumn => ({id, values: new Float64Array(draws.count)}),
     undefined,
     Infinity
   );
   const used = new Set<number>();
-  const seen = (parameter: number) => {
+  const readParameter = (parameter: number) => {
     used.add(parameter);
     return draws.valuesOf(parameter);
   };
 
   const planOne = (draw: number) => {
-    const value = (parameter: number) => seen(parameter)[draw] as number;
+    const value = (parameter: number) => readParameter(parameter)[draw] as number;
     const leaves = modelInputsFrom(scenario, density, draws.parameters, value, applyInNumbers);
-    const run = withEvaluator({...inOneDraw, ...leaves}, () => figureRun(scenario, catalog));
+    const run = withEvaluator({...singleSimulationEvaluator, ...leaves}, () => figureRun(scenario, catalog));
     record(run, Int32Array.of(draw), Int32Array.of(0));
   };
 
   const planTogether = (group: Int32Array): Int32Array[] => {
     let columns = 0;
     const next = () => columnAt(columns++);
-    const value = memoize((parameter: number) => gathered(seen(parameter), group, next()));
+    const value = memoize((parameter: number) => gatherColumn(readParameter(parameter), group, next()));
     const run = startRun(
       (apply) => modelInputsFrom(scenario, density, draws.parameters, value, apply),
       group.length,
       next
     );
-    const planned = withEvaluator(run.way, () => figureRun(scenario, catalog));
-    record(planned, group, run.alive());
-    return run.aside().map((places) => places.map((place) => group[place] as number));
+    const planned = withEvaluator(run.evaluator, () => figureRun(scenario, catalog));
+    record(planned, group, run.active());
+    return run.deferred().map((positions) => positions.map((position) => group[position] as number));
   };
 
-  const waiting: Int32Array[] = [Int32Array.from({length: draws.count}, (_, index) => index)];
-  for (let group = waiting.pop(); group; group = waiting.pop()) {
-    if (group.length < FEW) group.forEach(planOne);
-    else waiting.push(...planTogether(group));
+  const pending: Int32Array[] = [Int32Array.from({length: draws.count}, (_, index) => index)];
+  for (let group = pending.pop(); group; group = pending.pop()) {
+    if (group.length < MIN_BATCH_SIZE) group.forEach(planOne);
+    else pending.push(...planTogether(group));
   }
   return used;
 }
 
-/** Plain numbers are drawn ones that are the same everywhere. */
-const inOneDraw = numberEvaluator as unknown as Evaluator<Drawn>;
-const applyInNumbers = (rule: Formula, terms: readonly Drawn[]) => rule.apply(...(terms as readonly number[]));
+/** The number evaluator also works on sampled values, because in a single simulation all of them are plain numbers. */
+const singleSimulationEvaluator = numberEvaluator as unknown as Evaluator<Drawn>;
+const applyInNumbers = (formula: Formula, operands: readonly Drawn[]) =>
+  formula.apply(...(operands as readonly number[]));
 
-/** The values of some draws, next to each other; a number where they are all the same. */
-function gathered(values: Float64Array, group: Int32Array, into: SampleColumn): Drawn {
-  for (let place = 0; place < group.length; place++) into.values[place] = values[group[place] as number] as number;
-  const [first = Number.NaN] = into.values;
-  return into.values.subarray(0, group.length).every((value) => value === first) ? first : into;
+/** Copies the values of a group of simulations into a column, or returns one number if they are all equal. */
+function gatherColumn(values: Float64Array, group: Int32Array, target: SampleColumn): Drawn {
+  for (let position = 0; position < group.length; position++)
+    target.values[position] = values[group[position] as number] as number;
+  const [first = Number.NaN] = target.values;
+  return target.values.subarray(0, group.length).every((value) => value === first) ? first : target;
 }
 
-function keep(into: Float64Array, value: Drawn, group: Int32Array, places: Int32Array): void {
-  for (const place of places)
-    into[group[place] as number] = typeof value === "number" ? value : (value.values[place] as number);
+function copyResults(target: Float64Array, value: Drawn, group: Int32Array, positions: Int32Array): void {
+  for (const position of positions)
+    target[group[position] as number] = typeof value === "number" ? value : (value.values[position] as number);
 }
 
-function recordOf(count: number, {limits}: Catalog) {
+function createRecorder(count: number, {limits}: Catalog) {
   const empty = () => new Float64Array(count).fill(Number.NaN);
   const results = Object.fromEntries(resultKeys.map((key) => [key, empty()])) as Record<ResultKey, Float64Array>;
   const needed = Object.fromEntries(limitClasses.map((name) => [name, empty()])) as Record<LimitClass, Float64Array>;
   const limitIds = limits.map(({id}) => id);
-  /** By the id of the limit; NaN in draws whose plan does not have it. */
   const utilisation = new Map<string, Float64Array>();
-  /** The limit that binds, by its place in `limitIds`. */
   const binding = new Int16Array(count).fill(-1);
-  const most = new Float64Array(count).fill(Number.NEGATIVE_INFINITY);
-  /** Draws whose cost lacks something that has no price. */
+  const highestUtilization = new Float64Array(count).fill(Number.NEGATIVE_INFINITY);
   let incomplete = 0;
 
-  const record: TakePlan = ({figures, incomplete: lacking, ...usd}, group, places) => {
-    const kept = (into: Float64Array, value: Drawn) => keep(into, value, group, places);
+  const record: RecordResults = ({figures, incomplete: isIncomplete, ...usd}, group, positions) => {
+    const store = (target: Float64Array, value: Drawn) => copyResults(target, value, group, positions);
     const {totals, management, tier} = figures;
-    for (const key of hardwareKeys) kept(results[key], totals[key].plan);
-    kept(results.managementClusters, management.clusters);
-    kept(results.tier, tierIds.indexOf(tier.id));
-    for (const key of costKeys) kept(results[key], usd[key] ?? Number.NaN);
-    for (const name of limitClasses) kept(needed[name], figures.needed[name].managementClusters);
+    for (const key of hardwareKeys) store(results[key], totals[key].plan);
+    store(results.managementClusters, management.clusters);
+    store(results.tier, tierIds.indexOf(tier.id));
+    for (const key of costKeys) store(results[key], usd[key] ?? Number.NaN);
+    for (const name of limitClasses) store(needed[name], figures.needed[name].managementClusters);
     for (const limit of figures.limits) {
       const column = utilisation.get(limit.id) ?? empty();
       utilisation.set(limit.id, column);
-      kept(column, limit.utilisation);
+      store(column, limit.utilisation);
     }
-    if (lacking) incomplete += places.length;
-    // of limits that are as full, the hardest binds
+    if (isIncomplete) incomplete += positions.length;
+
+    // If limits are equally utilized, the one in the strictest class binds.
     for (const {id} of sort(figures.limits, (limit) => limitClasses.indexOf(limit.class))) {
-      const [values, index] = [utilisation.get(id) as Float64Array, limitIds.indexOf(id)];
-      for (const place of places) {
-        const draw = group[place] as number;
-        if (!((values[draw] as number) > (most[draw] as number))) continue;
-        most[draw] = values[draw] as number;
+      const values = utilisation.get(id) as Float64Array;
+      const index = limitIds.indexOf(id);
+      for (const position of positions) {
+        const draw = group[position] as number;
+        if (!((values[draw] as number) > (highestUtilization[draw] as number))) continue;
+        highestUtilization[draw] = values[draw] as number;
         binding[draw] = index;
       }
     }
@@ -162,12 +197,21 @@ function recordOf(count: number, {limits}: Catalog) {
   return {record, plans: () => ({count, results, utilisation, needed, binding, limitIds, incomplete})};
 }
 
-export type FigureRun = ReturnType<typeof figureRun>;
+/** The sizing and cost of one plan, without its text. Costs are in USD, and are `undefined` without a price book. */
+export interface FigureRun {
+  readonly figures: Pick<FiguresValues, "tier" | "management" | "totals" | "limits" | "needed">;
+  readonly month: Value | undefined;
+  readonly upfront: Value | undefined;
+  readonly eachMonth: Value | undefined;
+  /** Whether an item of the BOM has no price, so that the cost is too low. */
+  readonly incomplete: boolean;
+}
 
-/** Figures and cost of a plan without what is said about them, for runs over many plans. */
-export function figureRun(scenario: Scenario, catalog: Catalog) {
+/** Sizes and prices a scenario without formatting any text, for callers that evaluate many plans. */
+export function figureRun(scenario: Scenario, catalog: Catalog): FigureRun {
   const {figures} = sizeFleet(scenario, catalog);
-  const {tier, management, totals, limits, needed} = figures; // read here, where draws may choose otherwise
+  // Read the lazy properties now, while the evaluator can still defer simulations that branch differently.
+  const {tier, management, totals, limits, needed} = figures;
   const pricing = pricingFor(scenario, catalog);
   const cost = pricing && monthlyCost(figures, pricing);
   return {
@@ -175,45 +219,48 @@ export function figureRun(scenario: Scenario, catalog: Catalog) {
     month: cost?.month.plan,
     upfront: cost?.upfront.plan,
     eachMonth: cost?.eachMonth.plan,
-    /** Whether something of the bill has no price, so that the cost is too low. */
     incomplete: Boolean(cost?.unpriced.length)
   };
 }
 
+/** Parameter values that were sampled at random from a seed. */
 export interface Sample extends Draws {
   readonly seed: number;
+  /** Returns the rank, starting at 0, of each simulation's value of the parameter at an index. */
   readonly ranksOf: (parameter: number) => Uint32Array;
 }
 
-/** Draws of the parameters, each made when it is first asked for: a plan rests on some of them. */
+/** Samples the parameters. Each is sampled on first use, because a plan depends on only some of them. */
 export function sampleOf(parameters: readonly Parameter[], count: number, seed: number): Sample {
-  const draw = (index: number) => drawingOf(parameters[index] as Parameter, seed, count);
+  const draw = (index: number) => sampleParameterCached(parameters[index] as Parameter, seed, count);
   return {count, seed, parameters, valuesOf: (index) => draw(index).values, ranksOf: (index) => draw(index).ranks};
 }
 
-/** What a slider moves changes few of the draws: they are kept from one sample to the next. */
-const drawingOf = memoize(
-  (parameter: Parameter, seed: number, count: number) => drawn(parameter, strataOf(parameter.id, seed, count)),
+/** Samples are cached, because moving a slider changes the distribution of only a few parameters. */
+const sampleParameterCached = memoize(
+  (parameter: Parameter, seed: number, count: number) =>
+    sampleParameter(parameter, strataOf(parameter.id, seed, count)),
   ({id, spread}, seed, count) => [[count, seed, id, spread.kind, ...pointsOf(spread)].join("/")],
   200
 );
 
-function drawn(parameter: Parameter, {ranks, shares}: ReturnType<typeof strataOf>) {
-  const quantiles = withinBounds(quantilesBy(parameter)(parameter.spread, shares), parameter);
+function sampleParameter(parameter: Parameter, {ranks, shares}: LatinHypercubeSample) {
+  const quantiles = clampToBounds(selectQuantileFunction(parameter)(parameter.spread, shares), parameter);
   const values = new Float64Array(ranks.length);
   for (let draw = 0; draw < ranks.length; draw++) values[draw] = quantiles[ranks[draw] as number] as number;
   return {ranks, values};
 }
 
-function quantilesBy({kind}: Parameter): typeof quantilesOf {
+function selectQuantileFunction({kind}: Parameter): typeof quantilesOf {
   if (kind === "price") return quantilesOfPrice;
   return kind === "constant" ? quantilesOfFigure : quantilesOf;
 }
 
-/** Quantiles keep to what their field takes; figures of data/ are never below 0. Most lie within, and stay as they are. */
-function withinBounds(quantiles: Float64Array, parameter: Parameter): Float64Array {
+/** Clamps sorted quantiles to the parameter's bounds and rounds them if it is a whole number. */
+function clampToBounds(quantiles: Float64Array, parameter: Parameter): Float64Array {
   const {min, max} = boundsOf(parameter);
-  const [first = min, last = max] = [quantiles[0], quantiles.at(-1)];
+  const first = quantiles[0] ?? min;
+  const last = quantiles.at(-1) ?? max;
   if (first >= min && last <= max && !parameter.whole) return quantiles;
   return quantiles.map((quantile) => {
     const value = Math.min(max, Math.max(min, quantile));
@@ -221,13 +268,23 @@ function withinBounds(quantiles: Float64Array, parameter: Parameter): Float64Arr
   });
 }
 
+/** A Latin hypercube sample of one parameter, which divides the probability range into equal strata. */
+export interface LatinHypercubeSample {
+  /** The stratum of each simulation, starting at 0. */
+  readonly ranks: Uint32Array;
+  /** The probability in [0, 1) that is sampled from each stratum, in ascending order. */
+  readonly shares: Float64Array;
+}
+
 /**
- * A Latin hypercube sample of one parameter: each of as many equal shares of the probability is drawn from once. A
- * parameter has a stream of its own, named after it, so that another one more or less changes nothing about the others.
+ * Draws a Latin hypercube sample for one parameter, using each stratum once. The random stream is seeded with the
+ * parameter's name, so adding or removing a parameter does not change the samples of the others.
  */
-export function strataOf(name: string, seed: number, draws: number) {
+export function strataOf(name: string, seed: number, draws: number): LatinHypercubeSample {
   const random = xoroshiro128plus(Number.parseInt(checksum(`${seed}/${name}`), 16) | 0);
-  const [ranks, shares] = [new Uint32Array(draws), new Float64Array(draws)];
+
+  // Shuffle the strata with the Fisher–Yates algorithm.
+  const ranks = new Uint32Array(draws);
   for (let index = 0; index < draws; index++) ranks[index] = index;
   for (let last = draws - 1; last > 0; last--) {
     const other = uniformInt(random, 0, last);
@@ -235,7 +292,8 @@ export function strataOf(name: string, seed: number, draws: number) {
     ranks[last] = ranks[other] ?? 0;
     ranks[other] = rank;
   }
+
+  const shares = new Float64Array(draws);
   for (let index = 0; index < draws; index++) shares[index] = (index + uniformFloat64(random)) / draws;
-  // the share that each draw falls into, from 0, and where in [0, 1) the draw of each share lies, in rising order
   return {ranks, shares};
 }

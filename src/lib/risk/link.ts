@@ -1,34 +1,45 @@
+// Parses the uncertainty settings of a link: the number of simulations, the seed and the user's parameter ranges.
+
 import {type ReadNumber, readNumber} from "../text/numbers.js";
 import type {Distribution} from "./distributions.js";
 import {parseSpread} from "./marks.js";
-import {certainAsData} from "./parameters.js";
+import {certainAsData, type Uncertainty} from "./parameters.js";
 
 const bounds = {draws: {min: 100, max: 100_000}, seed: {min: 0, max: 999_999}};
 
 type RiskField = keyof typeof bounds;
 
-/** Reads the parameters of uncertainty in a query; never throws. The scenario's are left to its own parser. */
-export function parseUncertainty(query: string) {
-  const marks: Record<string, Distribution> = {};
+/** The uncertainty settings of a link, and a message for each setting that was ignored. */
+export interface ParsedUncertainty {
+  readonly uncertainty: Uncertainty;
+  readonly problems: readonly string[];
+}
+
+/** Parses the `u.*` parameters of a URL query and ignores all others. It never throws. */
+export function parseUncertainty(query: string): ParsedUncertainty {
+  const overrides: Record<string, Distribution> = {};
   const numbers = {draws: certainAsData.draws, seed: certainAsData.seed};
   const problems: string[] = [];
+
   for (const [name, text] of new URLSearchParams(query)) {
     if (!name.startsWith("u.")) continue;
     const key = name.slice(2);
     if (key === "draws" || key === "seed") {
-      const read = readRiskField(key, text);
-      if ("value" in read) numbers[key] = read.value;
-      else problems.push(`${name} ${read.problem}; using ${certainAsData[key]} instead`);
-    } else if (Object.hasOwn(marks, key)) problems.push(`${name} appears twice; using the first value`);
+      const parsed = readRiskField(key, text);
+      if ("value" in parsed) numbers[key] = parsed.value;
+      else problems.push(`${name} ${parsed.problem}; using ${certainAsData[key]} instead`);
+    } else if (Object.hasOwn(overrides, key)) problems.push(`${name} appears twice; using the first value`);
     else {
-      const read = parseSpread(text, key);
-      if ("problem" in read) problems.push(`${name} ${read.problem}; using the plan's default`);
-      else Object.defineProperty(marks, key, {value: read.spread, enumerable: true});
+      const parsed = parseSpread(text, key);
+      if ("problem" in parsed) problems.push(`${name} ${parsed.problem}; using the plan's default`);
+      else Object.defineProperty(overrides, key, {value: parsed.spread, enumerable: true});
     }
   }
-  return {uncertainty: {marks, ...numbers}, problems};
+
+  return {uncertainty: {marks: overrides, ...numbers}, problems};
 }
 
+/** Parses the number of simulations or the seed, and checks that it is in range. */
 export function readRiskField(key: RiskField, text: string): ReadNumber {
   return readNumber(text, {...bounds[key], whole: true, written: "program"});
 }

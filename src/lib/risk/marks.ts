@@ -1,3 +1,5 @@
+// Parses and validates the distributions that a user gives for uncertain parameters, overriding the catalog's ranges.
+
 import {fields} from "../scenario/fields.js";
 import {type NumberOptions, type ReadNumber, readNumber} from "../text/numbers.js";
 import {quoted} from "../text/parse.js";
@@ -13,71 +15,86 @@ import {
   uncertainFields
 } from "./parameters.js";
 
-/** A spread that was read, or what is wrong with it, in words that follow its name. */
-type ReadSpread = {readonly spread: Distribution} | {readonly problem: string};
+/** A parsed distribution, or an error message that is meant to follow the parameter's name. */
+type ParsedDistribution = {readonly spread: Distribution} | {readonly problem: string};
 
-/** Reads "250~300~400" (low, likely, high), "P250~300~400" (P10, P50, P90) or "300" (for sure) of a parameter. */
-export function parseSpread(text: string, id = ""): ReadSpread {
+/** Parses "250~300~400" (low, likely, high), "P250~300~400" (P10, P50, P90) or "300" (a fixed value). */
+export function parseSpread(text: string, id = ""): ParsedDistribution {
   const isQuantiles = /^p/i.test(text.trim());
-  const words = text.trim().replace(/^p/i, "").split("~");
-  const form =
+  const tokens = text.trim().replace(/^p/i, "").split("~");
+  const formatHint =
     "must be low~likely~high (250~300~400), P10~P50~P90 with one leading P (P250~300~400) or a single number";
-  if (words.length !== 3 && (words.length !== 1 || isQuantiles)) return {problem: `${form}, got ${quoted(text, 40)}`};
+  if (tokens.length !== 3 && (tokens.length !== 1 || isQuantiles))
+    return {problem: `${formatHint}, got ${quoted(text, 40)}`};
+
   const numbers: number[] = [];
-  for (const word of words) {
-    const read = readFigure(word, id, {written: "program", takes: form});
-    if ("problem" in read) return {problem: read.problem};
-    numbers.push(read.value);
+  for (const token of tokens) {
+    const parsed = parseParameterValue(token, id, {written: "program", takes: formatHint});
+    if ("problem" in parsed) return {problem: parsed.problem};
+    numbers.push(parsed.value);
   }
+
   const [low = Number.NaN, likely = low, high = low] = numbers;
-  const spread: Distribution = isQuantiles
+  const distribution: Distribution = isQuantiles
     ? {kind: "quantiles", p10: low, p50: likely, p90: high}
     : {kind: "pert", low, likely, high};
-  const problem = spreadProblem(spread);
-  return problem === undefined ? {spread} : {problem};
+  const problem = spreadProblem(distribution);
+  return problem === undefined ? {spread: distribution} : {problem};
 }
 
-/** Reads a figure of a parameter: 10% is 0.1 of a share and 10 of a rate, and 1,500 of what is counted is no part. */
-function readFigure(text: string, id: string, options: NumberOptions): ReadNumber {
+/**
+ * Parses one value of a parameter. "10%" is 0.1 for a share but 10 for a growth rate, and "1,500" is 1500 for a count.
+ */
+function parseParameterValue(text: string, id: string, options: NumberOptions): ReadNumber {
   if (isShare(id)) return readNumber(text, {...options, percent: true, min: 0, max: 1});
-  const {enters} = markAlone(id) ?? {};
+  const {enters} = resolveFieldParameter(id) ?? {};
   const field = enters && fields[enters.field];
-  const counted = enters?.way === "input" && field?.whole ? readNumber(text, {...options, whole: true}) : undefined;
-  return counted && "value" in counted ? counted : readNumber(text, {...options, unit: field?.unit ?? ""});
+  const count = enters?.way === "input" && field?.whole ? readNumber(text, {...options, whole: true}) : undefined;
+  return count && "value" in count ? count : readNumber(text, {...options, unit: field?.unit ?? ""});
 }
 
-/** What is wrong with a mark beside its form: an unknown parameter, or a value its field does not take. */
+/** Returns an error message if a parameter is unknown or its distribution is out of bounds, or else `undefined`. */
 export function spreadProblemIn(
   id: string,
-  spread: Distribution,
+  distribution: Distribution,
   parameters: readonly Parameter[]
 ): string | undefined {
-  const parameter = parameters.find((other) => other.id === id) ?? markAlone(id);
+  const parameter = parameters.find((other) => other.id === id) ?? resolveFieldParameter(id);
   if (!parameter)
     return `is not a parameter of this plan; use an ID such as input/clusters, starting with one of ${parameterKinds.join(", ")}`;
+
   const {min, max} = boundsOf(parameter);
-  const [least, , most] = pointsOf(spread);
-  const outside = [least, most].find((value) => value < min || value > max);
+  const [lowest, , highest] = pointsOf(distribution);
+  const outside = [lowest, highest].find((value) => value < min || value > max);
   if (outside === undefined) return undefined;
   return Number.isFinite(max)
     ? `must be from ${min} to ${max}, got ${outside}`
     : `must be at least ${min}, got ${outside}`;
 }
 
-/** Rates of growth, and inputs that follow others unless they are set, are no parameters before they are marked. */
-function markAlone(id: string): {readonly enters: Extract<Entry, {field: string}>} | undefined {
+/**
+ * Resolves the ID of a growth rate or scenario input, which may not be listed as a parameter until it is overridden.
+ */
+function resolveFieldParameter(id: string): {readonly enters: Extract<Entry, {field: string}>} | undefined {
   const rate = growthRates.find((field) => id === `growth/${field}`);
   const input = uncertainFields.find((field) => id === `input/${field}`);
   if (rate) return {enters: {way: "growth", field: rate}};
   return input && {enters: {way: "input", field: input}};
 }
 
-export function validSpreads(marks: UserSpreads, parameters: readonly Parameter[]) {
+/** The distributions that a plan can use, and a message for each one that was dropped. */
+export interface ValidatedDistributions {
+  readonly marks: UserSpreads;
+  readonly problems: readonly string[];
+}
+
+/** Drops the user's distributions that name an unknown parameter or are out of bounds. */
+export function validSpreads(overrides: UserSpreads, parameters: readonly Parameter[]): ValidatedDistributions {
   const problems: string[] = [];
-  const kept = Object.entries(marks).filter(([id, spread]) => {
-    const problem = spreadProblemIn(id, spread, parameters);
+  const valid = Object.entries(overrides).filter(([id, distribution]) => {
+    const problem = spreadProblemIn(id, distribution, parameters);
     if (problem) problems.push(`u.${id} ${problem}; using the plan's default`);
     return !problem;
   });
-  return {marks: Object.fromEntries(kept), problems};
+  return {marks: Object.fromEntries(valid), problems};
 }

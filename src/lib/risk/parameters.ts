@@ -1,3 +1,5 @@
+// Lists the parameters that a simulation can vary: model constants, the guide's ranges, prices and scenario inputs.
+
 import {greatest} from "d3-array";
 import {shareInputs} from "../catalog/price-books.js";
 import type {BillRow} from "../catalog/schemas.js";
@@ -11,13 +13,13 @@ import {editionRow, positionIn, tableFor, tierNamed} from "../sizing/base/guide.
 import type {Figures} from "../sizing/fleet/size-fleet.js";
 import {type Distribution, isFixed} from "./distributions.js";
 
+/** The kinds of simulation parameter. A parameter's ID begins with its kind. */
 export const parameterKinds = ["constant", "guide", "price", "input", "growth"] as const;
 type ParameterKind = (typeof parameterKinds)[number];
 
 /**
- * How a parameter enters the model: as the value of a cell at every level, as the place within a range of the guide
- * (0 at its low end, 1 at its high end), as a factor on all prices of a book, or as an input of the scenario. What the
- * growth goes by enters with the fleets of its months.
+ * The place where a sampled parameter is substituted into the model. It replaces a table value, selects a position from
+ * 0 to 1 in a range of the guide, multiplies all prices of a price book, or replaces a scenario input or growth rate.
  */
 export type Entry =
   | {readonly way: "value" | "share"; readonly row: SourcedRow}
@@ -25,13 +27,14 @@ export type Entry =
   | {readonly way: "input"; readonly field: UncertainField}
   | {readonly way: "growth"; readonly field: GrowthRate};
 
+/** A number in the model that a simulation can vary, with its distribution and source. */
 export interface Parameter {
   readonly id: string;
   readonly kind: ParameterKind;
   readonly label: string;
   readonly unit: string;
   readonly spread: Distribution;
-  /** Where the spread is from: a source of data/, or "scenario" where the user gave it. */
+  /** The ID of the distribution's source in data/, or "scenario" if the user supplied it. */
   readonly source: string;
   readonly section: string;
   readonly why: string;
@@ -39,17 +42,22 @@ export interface Parameter {
   readonly enters: Entry;
 }
 
+/** The distributions that the user has set, by parameter ID. */
 export type UserSpreads = Readonly<Record<string, Distribution>>;
 
+/** The settings of a Monte Carlo simulation. */
 export interface Uncertainty {
+  /** The user's distributions, which override those in the catalog. */
   readonly marks: UserSpreads;
+  /** The number of simulations. */
   readonly draws: number;
   readonly seed: number;
 }
 
-/** Twice as many draws move P10 and P90 by less than a hundredth, and take twice as long wherever a cost is shown. */
+/** The default simulation settings. Doubling the simulations would double the time but move P10 and P90 by under 1%. */
 export const certainAsData: Uncertainty = {marks: {}, draws: 500, seed: 1};
 
+/** The scenario fields for which the user can give a distribution. */
 export const uncertainFields = [
   "clusters",
   "machines",
@@ -67,70 +75,75 @@ export const uncertainFields = [
   "prismCreateSeconds"
 ] as const satisfies readonly FieldKey[];
 
+/** The name of a scenario field for which the user can give a distribution. */
 export type UncertainField = (typeof uncertainFields)[number];
 
+/** The growth settings for which the user can give a distribution. */
 export const growthRates = ["clustersPercent", "machinesPercent", "clustersNumber", "machinesNumber"] as const;
+/** The name of a growth setting for which the user can give a distribution. */
 export type GrowthRate = (typeof growthRates)[number];
 
-/** The least and the greatest value of a parameter: what its field takes, a place within a range, or nothing below 0. */
+/** Returns the allowed range of a parameter: its field's range, 0 to 1 for a share, or else any nonnegative number. */
 export function boundsOf({enters}: Pick<Parameter, "enters">): {readonly min: number; readonly max: number} {
   if (enters.way === "input" || enters.way === "growth") return fields[enters.field];
-  const isOfOne = enters.way === "share" || (enters.way === "value" && isShare(enters.row.id));
-  return {min: 0, max: isOfOne ? 1 : Number.POSITIVE_INFINITY};
+  const isFraction = enters.way === "share" || (enters.way === "value" && isShare(enters.row.id));
+  return {min: 0, max: isFraction ? 1 : Number.POSITIVE_INFINITY};
 }
 
 const shareConstants: readonly string[] = ["history-share", "manager-memory-at-rest"];
 
-/** Whether a parameter is a share, by its id with or without its kind: no share is above 1. */
+/** Returns whether a parameter is a fraction from 0 to 1. Constant and price IDs are accepted without their prefix. */
 export function isShare(id: string): boolean {
-  const ofRow = id.replace(/^(?:constant|price)\//, "");
-  return id.startsWith("guide/") || shareInputs.includes(ofRow) || shareConstants.includes(ofRow);
+  const rowId = id.replace(/^(?:constant|price)\//, "");
+  return id.startsWith("guide/") || shareInputs.includes(rowId) || shareConstants.includes(rowId);
 }
 
 const PRICE_LEVEL = "price-level";
 
 /**
- * Every parameter that can be uncertain in a scenario, with the spread of data/ or the user's. Those that are sure come
- * along with a spread of one point, so that they can be marked.
+ * Lists every parameter that can be uncertain in a scenario, with the user's distribution or else the catalog's.
+ * Certain parameters are included with a single-value distribution, so that the user can override them.
  *
- * @param figures the plan as it is, which says where in the guide's ranges it lies
+ * @param figures the sized plan, which determines the most likely position in each range of the guide
  */
-export function parametersOf(figures: Figures, catalog: Catalog, marks: UserSpreads): Parameter[] {
+export function parametersOf(figures: Figures, catalog: Catalog, overrides: UserSpreads): Parameter[] {
   const {scenario} = figures;
   const all = [
-    ...catalog.constants.map((row) => parameterOf(row, "constant", {way: "value", row})),
+    ...catalog.constants.map((row) => createParameter(row, "constant", {way: "value", row})),
     ...guideParameters(figures, catalog),
     ...priceParameters(scenario, catalog),
-    ...inputParameters(scenario, marks)
+    ...inputParameters(scenario, overrides)
   ];
   return all.map((parameter) => {
-    const spread = marks[parameter.id];
-    return spread === undefined ? parameter : {...parameter, spread, source: "scenario", section: "", why: ""};
+    const distribution = overrides[parameter.id];
+    return distribution === undefined
+      ? parameter
+      : {...parameter, spread: distribution, source: "scenario", section: "", why: ""};
   });
 }
 
-/** The parameters that are drawn: those that are not sure, and those that the user has fixed, at the value given. */
-export function uncertainOnes(parameters: readonly Parameter[], marks: UserSpreads = {}): Parameter[] {
-  return parameters.filter(({id, spread}) => !isFixed(spread) || Object.hasOwn(marks, id));
+/** Selects the parameters to sample: those with a range, and those that the user has set to a fixed value. */
+export function uncertainOnes(parameters: readonly Parameter[], overrides: UserSpreads = {}): Parameter[] {
+  return parameters.filter(({id, spread: distribution}) => !isFixed(distribution) || Object.hasOwn(overrides, id));
 }
 
-type SpreadRow = Omit<SourcedRow, "kind"> & Estimate & Pick<Parameter, "label" | "unit" | "why">;
+type ParameterRow = Omit<SourcedRow, "kind"> & Estimate & Pick<Parameter, "label" | "unit" | "why">;
 
 const wholeUnits: readonly string[] = ["hosts", "copies", "cores"];
 
-function parameterOf(row: SpreadRow, kind: ParameterKind, enters: Entry): Parameter {
+function createParameter(row: ParameterRow, kind: ParameterKind, enters: Entry): Parameter {
   const {id, label, unit, low, likely, high, source, section, why} = row;
-  const spread = {kind: "pert", low, likely, high} as const;
+  const distribution = {kind: "pert", low, likely, high} as const;
   const whole = wholeUnits.includes(unit) && [low, likely, high].every(Number.isInteger);
-  return {id: `${kind}/${id}`, kind, label, unit, spread, source, section, why, whole, enters};
+  return {id: `${kind}/${id}`, kind, label, unit, spread: distribution, source, section, why, whole, enters};
 }
 
-/** Inputs of the scenario and rates of the growth are sure until they are marked. */
+/** Creates the parameter for a scenario input or growth rate. Its value is certain until the user gives it a range. */
 export function givenParameter(enters: Extract<Entry, {readonly field: string}>, value: number): Parameter {
   const {label, unit, whole} = fields[enters.field];
   const source = enters.way === "input" ? "scenario" : "growth";
   const row = {id: enters.field, label, unit, low: value, likely: value, high: value, source, section: "", why: ""};
-  return {...parameterOf(row, enters.way, enters), whole};
+  return {...createParameter(row, enters.way, enters), whole};
 }
 
 function guideParameters(figures: Figures, catalog: Catalog): Parameter[] {
@@ -144,12 +157,12 @@ function guideParameters(figures: Figures, catalog: Catalog): Parameter[] {
   return [...rows, guideParameter(edition, `edition/${edition.id}`, `${edition.label} overhead`, value)];
 }
 
-function guideParameter(row: SourcedRow, id: string, what: string, likely: number): Parameter {
+function guideParameter(row: SourcedRow, id: string, subject: string, likely: number): Parameter {
   const {source, section} = row;
-  const label = `${what}: position in the guide's range`;
+  const label = `${subject}: position in the guide's range`;
   const why = "Can be anywhere in the range; the value that the plan uses is the most likely";
-  const place = {id, label, unit: "", low: 0, likely, high: 1, source, section, why};
-  return parameterOf(place, "guide", {way: "share", row});
+  const positionRow = {id, label, unit: "", low: 0, likely, high: 1, source, section, why};
+  return createParameter(positionRow, "guide", {way: "share", row});
 }
 
 function hasRange(row: BillRow): boolean {
@@ -160,27 +173,34 @@ function hasRange(row: BillRow): boolean {
 
 function positionsIn({scenario, tier, demand}: Figures, catalog: Catalog): (table: string) => number {
   const {clusters, machines} = scenario;
-  const at = (id: "small" | "medium" | "large" | "xl", of = {clusters, machines}) =>
-    evaluateAsNumbers(() => positionIn(tierNamed(id, catalog), of.clusters, of.machines));
-  const part = greatest(demand.managementClusters, ({clusters}) => clusters) ?? {clusters, machines};
-  const own = evaluateAsNumbers(() => tableFor(part, tier.id, createSizingContext(scenario, catalog)));
+  const positionInTier = (id: "small" | "medium" | "large" | "xl", fleet = {clusters, machines}) =>
+    evaluateAsNumbers(() => positionIn(tierNamed(id, catalog), fleet.clusters, fleet.machines));
+  const largestShare = greatest(demand.managementClusters, ({clusters}) => clusters) ?? {clusters, machines};
+  const planTable = evaluateAsNumbers(() => tableFor(largestShare, tier.id, createSizingContext(scenario, catalog)));
   return (table) => {
-    if (table === own.tier) return own.position;
-    return table === "small" || table === "medium" || table === "large" ? at(table, part) : at("xl");
+    if (table === planTable.tier) return planTable.position;
+    return table === "small" || table === "medium" || table === "large"
+      ? positionInTier(table, largestShare)
+      : positionInTier("xl");
   };
 }
 
-/** Hosts and traffic have ranges of their own; list prices of clouds move together. */
+/** Lists the price parameters. Server and traffic prices vary separately, while a cloud's list prices move together. */
 function priceParameters({priceBook}: Scenario, {prices: book, spreads}: Catalog): Parameter[] {
   if (book?.id !== priceBook) return [];
   const inputs = [...(priceBook === "onprem" ? book.host : []), ...book.traffic];
-  const own = inputs.map((row) => parameterOf(row, "price", {way: "value", row}));
-  if (priceBook === "onprem") return own;
-  return [parameterOf(rowById(spreads, PRICE_LEVEL, "risk/spreads.csv"), "price", {way: "factor"}), ...own];
+  const rowParameters = inputs.map((row) => createParameter(row, "price", {way: "value", row}));
+  if (priceBook === "onprem") return rowParameters;
+  return [
+    createParameter(rowById(spreads, PRICE_LEVEL, "risk/spreads.csv"), "price", {way: "factor"}),
+    ...rowParameters
+  ];
 }
 
-/** Fields that follow the provider have a spread once they are set or marked. */
-function inputParameters(scenario: Scenario, marks: UserSpreads): Parameter[] {
-  const set = uncertainFields.filter((field) => scenario[field] !== "auto" || Object.hasOwn(marks, `input/${field}`));
-  return set.map((field) => givenParameter({way: "input", field}, Number(scenario[field])));
+/** Lists the scenario inputs as parameters. A field that is on Auto is included only if the user gave it a range. */
+function inputParameters(scenario: Scenario, overrides: UserSpreads): Parameter[] {
+  const fieldsWithValue = uncertainFields.filter(
+    (field) => scenario[field] !== "auto" || Object.hasOwn(overrides, `input/${field}`)
+  );
+  return fieldsWithValue.map((field) => givenParameter({way: "input", field}, Number(scenario[field])));
 }

@@ -1,3 +1,5 @@
+// Simulates one plan and summarizes the distribution of its hardware, cost and limit utilization.
+
 import type {LimitRow} from "../catalog/demand-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses, type TierId, tierIds} from "../catalog/vocabulary.js";
@@ -7,82 +9,113 @@ import {changedFields} from "../scenario/scenario.js";
 import {limitLabel} from "../sizing/base/limits.js";
 import {type DrawnPlans, drawMonths, drawPlans, hardwareKeys, type Sample, sampleOf} from "./draws.js";
 import {validSpreads} from "./marks.js";
-import {certainAsData, parametersOf, type Uncertainty, uncertainOnes} from "./parameters.js";
+import {certainAsData, type Parameter, parametersOf, type Uncertainty, uncertainOnes} from "./parameters.js";
 import {type Chance, chanceOf, chancesOf, type MedianInterval, type Summary, summaryOf} from "./summary.js";
 
-const summarised = [...hardwareKeys, "month"] as const;
+const summarizedKeys = [...hardwareKeys, "month"] as const;
 
-/** A limit over all draws. */
+/** The utilization of one limit across all simulations. */
 export interface LimitRisk {
   readonly id: string;
   readonly label: string;
   readonly class: LimitClass;
-  /** The plan's own utilisation. */
+  /** The utilization in the plan itself, as a ratio. */
   readonly plan: number;
   readonly utilisation: Summary;
-  /** The chance that it is exceeded. */
+  /** The probability that the limit is exceeded. */
   readonly over: number;
-  /** The chance that it is the one that binds. */
+  /** The probability that this limit is the most utilized one. */
   readonly binding: number;
 }
 
-export type RiskRun = ReturnType<typeof riskOf>;
-export type Risk = RiskRun["risk"];
+/** The distribution of a plan's results across simulations. */
+export interface Risk {
+  readonly schema: "headroom.risk/1";
+  readonly dataVersion: string;
+  readonly draws: number;
+  readonly seed: number;
+  readonly plan: Plan;
+  /** The sampled parameters that the plans depend on. */
+  readonly parameters: readonly Parameter[];
+  /** The hardware totals and the amortized monthly cost in USD. The cost is missing without a price book. */
+  readonly results: Partial<Record<(typeof summarizedKeys)[number], Summary>>;
+  readonly limits: readonly LimitRisk[];
+  readonly tiers: readonly Chance<TierId>[];
+  readonly managementClusters: readonly Chance<number>[];
+  /** The probability of a scale tier other than the plan's. */
+  readonly otherTier: number;
+  /** The probability of a management cluster count other than the plan's. */
+  readonly otherManagementClusters: number;
+  /** The probability that the limits of each class require more management clusters than the plan has. */
+  readonly needMore: Readonly<Record<LimitClass, number>>;
+  /** The share of simulations whose cost omits an item that has no price. */
+  readonly incomplete: number;
+}
 
-/** Draws a plan's parameters and plans each draw. The same input, catalogue and seed give the same risk. */
-export function riskOf(input: ScenarioInput, catalog: Catalog, uncertainty: Uncertainty = certainAsData) {
+/** A completed simulation: its summary, the individual results and the sampled parameters. */
+export interface RiskRun {
+  readonly risk: Risk;
+  readonly plans: DrawnPlans;
+  readonly sample: Sample;
+}
+
+/**
+ * Samples a plan's uncertain parameters and plans each sample. The same input, catalog and seed give the same result.
+ */
+export function riskOf(input: ScenarioInput, catalog: Catalog, uncertainty: Uncertainty = certainAsData): RiskRun {
   const planned = plan(input, catalog);
   const {marks} = uncertainty;
   const parameters = uncertainOnes(parametersOf(planned, catalog, marks), marks);
   const sample = sampleOf(parameters, uncertainty.draws, uncertainty.seed);
   const plans = drawPlans(input, catalog, sample);
-  return {risk: riskFrom(planned, plans, sample, catalog), plans, sample};
+  return {risk: summarizeRisk(planned, plans, sample, catalog), plans, sample};
 }
 
-function riskFrom(planned: Plan, plans: DrawnPlans, {parameters, seed}: Sample, catalog: Catalog) {
+function summarizeRisk(planned: Plan, plans: DrawnPlans, {parameters, seed}: Sample, catalog: Catalog): Risk {
   const {needed, count} = plans;
   const tiers = chancesOf(plans.results.tier).map(({value, chance}) => ({value: tierIds[value] as TierId, chance}));
   const managementClusters: readonly Chance<number>[] = chancesOf(plans.results.managementClusters);
-  /** USD a month is missing where no price book is at hand. */
-  const results: Partial<Record<(typeof summarised)[number], Summary>> = {};
-  for (const key of summarised) {
+
+  const results: Risk["results"] = {};
+  for (const key of summarizedKeys) {
     const summary = summaryOf(plans.results[key]);
     if (summary) results[key] = summary;
   }
-  const more = (name: LimitClass) => chanceOf(needed[name], (value) => value > planned.management.clusters);
+
+  const chanceOfMoreClusters = (name: LimitClass) =>
+    chanceOf(needed[name], (value) => value > planned.management.clusters);
   return {
-    schema: "headroom.risk/1" as const,
+    schema: "headroom.risk/1",
     dataVersion: catalog.version,
     draws: count,
     seed,
     plan: planned,
-    /** Those that are drawn and that plans rest on. */
     parameters: parameters.filter((_, index) => plans.used.has(index)),
     results,
-    limits: limitRisks(planned, plans, catalog),
+    limits: summarizeLimits(planned, plans, catalog),
     tiers,
     managementClusters,
-    /** The chance of another tier, and of another number of management clusters, than the plan's. */
     otherTier: 1 - (tiers.find(({value}) => value === planned.tier.id)?.chance ?? 0),
     otherManagementClusters:
       1 - (managementClusters.find(({value}) => value === planned.management.clusters)?.chance ?? 0),
-    /** The chance that limits of a class ask for more management clusters than the plan has. */
-    needMore: Object.fromEntries(limitClasses.map((name) => [name, more(name)])) as Record<LimitClass, number>,
-    /** The share of draws whose cost lacks something that has no price. */
+    needMore: Object.fromEntries(limitClasses.map((name) => [name, chanceOfMoreClusters(name)])) as Record<
+      LimitClass,
+      number
+    >,
     incomplete: plans.incomplete / count
   };
 }
 
-/** The plan's limits first, then those that only other draws have. */
-function limitRisks({limits, scenario}: Plan, plans: DrawnPlans, catalog: Catalog): LimitRisk[] {
-  const own = limits.map(({id}) => id);
+/** Summarizes each limit, listing the plan's own limits before those that apply only in some simulations. */
+function summarizeLimits({limits, scenario}: Plan, plans: DrawnPlans, catalog: Catalog): LimitRisk[] {
+  const planLimitIds = limits.map(({id}) => id);
   const bindings = chancesOf(plans.binding);
-  return [...new Set([...own, ...plans.utilisation.keys()])].flatMap((id) => {
+  return [...new Set([...planLimitIds, ...plans.utilisation.keys()])].flatMap((id) => {
     const values = plans.utilisation.get(id);
     const row = catalog.limits.find((other) => other.id === id) as LimitRow;
     const utilisation = values && summaryOf(values);
     if (!values || !utilisation) return [];
-    const place = plans.limitIds.indexOf(id);
+    const limitIndex = plans.limitIds.indexOf(id);
     return {
       id,
       label: limitLabel(row, scenario),
@@ -90,20 +123,21 @@ function limitRisks({limits, scenario}: Plan, plans: DrawnPlans, catalog: Catalo
       plan: limits.find((limit) => limit.id === id)?.utilisation ?? Number.NaN,
       utilisation,
       over: chanceOf(values, (value) => value > 1),
-      binding: bindings.find(({value}) => value === place)?.chance ?? 0
+      binding: bindings.find(({value}) => value === limitIndex)?.chance ?? 0
     };
   });
 }
 
-/** In USD a month, as the pages draw it; undefined without prices. Marks that the plan cannot have are left out. */
+/** Simulates the P10, P50 and P90 of a plan's amortized monthly cost in USD. Returns `undefined` without prices. */
 export function costInterval(
   plan: Plan,
   catalog: Catalog,
-  {marks: asked, draws, seed}: Uncertainty = certainAsData
+  {marks: requested, draws, seed}: Uncertainty = certainAsData
 ): MedianInterval | undefined {
   if (!catalog.prices) return undefined;
-  const {marks} = validSpreads(asked, parametersOf(plan, catalog, {}));
+  const {marks} = validSpreads(requested, parametersOf(plan, catalog, {}));
   const sample = sampleOf(uncertainOnes(parametersOf(plan, catalog, marks), marks), draws, seed);
-  const input = changedFields(plan.scenario, catalog); // what is not set follows what is drawn, as machines do clusters
+  // Unset fields are left out so that they follow the sampled ones, as machines follow clusters.
+  const input = changedFields(plan.scenario, catalog);
   return summaryOf(drawMonths(input, catalog, sample));
 }

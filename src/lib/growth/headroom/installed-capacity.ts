@@ -1,8 +1,12 @@
+// Describes the capacity that is installed over the course of a forecast: management clusters, scaling limits, hardware
+// and quotas. The headroom search tests fleets of different sizes against it.
+
 import {greatest, group} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
 import {hasKnownHosts, ownHostsIn} from "../../cost/existing-hosts.js";
+import {MONTHS_PER_YEAR} from "../../engine/common-formulas.js";
 import {ruleRow} from "../../model/catalog-lookup.js";
-import {nodesNeeded} from "../../plan/capacity.js";
+import {type NodeUpgrade, nodesNeeded} from "../../plan/capacity.js";
 import {type Plan, plan} from "../../plan/plan.js";
 import {type OwnNodes, ownNodesOf} from "../../sizing/nodes/existing-nodes.js";
 import type {GrowthForecast} from "../forecast.js";
@@ -19,46 +23,52 @@ import {
   sizeGauge
 } from "./gauges.js";
 
-/** What stands from a month of a growth on, until something takes its place; the first of a kind stands before the start. */
+/** The capacity of one kind that is installed from some month until the next purchase or change replaces it. */
 export interface InstalledCapacity {
-  readonly month: number;
+  /** The month in which the capacity is installed, or `undefined` if it exists before the forecast starts. */
+  readonly since: number | undefined;
+  /** Returns whether a plan needs more than is installed. */
   readonly isShort: (planned: Plan) => boolean;
+  /** Returns how much of each installed resource a plan uses. */
   readonly gauges: (planned: Plan) => readonly Gauge[];
-  /** What changed for it, where it is the nodes of a running cluster. */
-  readonly changes?: ReturnType<typeof nodesNeeded>;
+  /** The node upgrades that provide this capacity. They are set only for a running management cluster. */
+  readonly changes?: readonly NodeUpgrade[];
 }
 
-/** Of several kinds that run out with the same cluster, the first is the reason. */
-export const supplyKinds = ["management", "limits", "quota", "hardware", "objects", "account"] as const;
-export type SupplyKind = (typeof supplyKinds)[number];
+/** The kinds of capacity that can run out. If several run out at the same cluster count, the first is reported. */
+export const capacityKinds = ["management", "limits", "quota", "hardware", "objects", "account"] as const;
+export type CapacityKind = (typeof capacityKinds)[number];
 
-const BEFORE = -1;
+/** The installed capacity of each kind in chronological order, beginning with what exists before the forecast. */
+export type CapacityTimelines = Readonly<Record<CapacityKind, readonly InstalledCapacity[]>>;
 
-const byGauges = (month: number, gauges: InstalledCapacity["gauges"]): InstalledCapacity => ({
-  month,
-  gauges,
-  isShort: (planned) => gauges(planned).some(({isShort}) => isShort)
-});
+function capacityFromGauges(gauges: InstalledCapacity["gauges"], since?: number): InstalledCapacity {
+  return {since, gauges, isShort: (planned) => gauges(planned).some(({isShort}) => isShort)};
+}
 
-export function suppliesOf(ahead: GrowthForecast, catalog: Catalog): Record<SupplyKind, InstalledCapacity[]> {
-  const untilMended = (gauges: InstalledCapacity["gauges"]) => {
-    const first = byGauges(BEFORE, gauges);
-    const mended = ahead.months.find(({plan}) => first.isShort(plan));
-    return mended ? [first, byGauges(mended.fleet.month, () => [])] : [first];
+/** Lists the capacity of each kind that exists before a forecast starts, and every later change to it. */
+export function buildCapacityTimelines(forecast: GrowthForecast, catalog: Catalog): CapacityTimelines {
+  // These kinds are assumed to be raised once and for good, in the first month that exceeds them.
+  const untilRaised = (gauges: InstalledCapacity["gauges"]) => {
+    const initial = capacityFromGauges(gauges);
+    const exceeded = forecast.months.find(({plan}) => initial.isShort(plan));
+    return exceeded ? [initial, capacityFromGauges(() => [], exceeded.fleet.month)] : [initial];
   };
   const isQuota = ({kind}: Gauge) => kind === "quota";
-  const hasQuota = ahead.growth.scenario.ownNodes.etcdQuotaGiB !== undefined;
+  const hasQuota = forecast.growth.scenario.ownNodes.etcdQuotaGiB !== undefined;
+
   return {
-    quota: untilMended((planned) => (hasQuota ? limitGauges(planned, catalog, true).filter(isQuota) : [])),
-    management: managementSupplies(ahead, catalog),
-    limits: [byGauges(BEFORE, (planned) => limitGauges(planned, catalog))], // which no further management cluster mends
-    hardware: hardwareSupplies(ahead, catalog),
-    objects: untilMended((planned) => objectGauges(planned, catalog)),
-    account: untilMended(accountGauges)
+    quota: untilRaised((planned) => (hasQuota ? limitGauges(planned, catalog, true).filter(isQuota) : [])),
+    management: buildManagementTimeline(forecast, catalog),
+    // A limit that is exceeded even after the plan has added management clusters has no remedy.
+    limits: [capacityFromGauges((planned) => limitGauges(planned, catalog))],
+    hardware: buildHardwareTimeline(forecast, catalog),
+    objects: untilRaised((planned) => objectGauges(planned, catalog)),
+    account: untilRaised(accountGauges)
   };
 }
 
-/** A fleet in so many management clusters, whatever it asks for. */
+/** Plans a scenario with a given layout and number of management clusters, even if the fleet requires more. */
 export function planWithFixedClusterCount(
   {layout, clusters}: Plan["management"],
   scenario: Plan["scenario"],
@@ -67,92 +77,110 @@ export function planWithFixedClusterCount(
   return plan({...scenario, layout, managementClusters: clusters}, catalog);
 }
 
-/** The management clusters that there are before anything is done: one that runs, or those of the plan. */
+/** Returns the management clusters that exist before any action: the one that is running, or else the plan's. */
 export function firstManagement({scenario, management}: Plan, catalog: Catalog): Plan["management"] {
-  const isOne = ownNodesOf(scenario).length > 0 && management.clusters > 1;
-  return isOne ? plan({...scenario, layout: "single", managementClusters: 1}, catalog).management : management;
+  const outgrowsRunningCluster = ownNodesOf(scenario).length > 0 && management.clusters > 1;
+  return outgrowsRunningCluster
+    ? plan({...scenario, layout: "single", managementClusters: 1}, catalog).management
+    : management;
 }
 
-const filled = ({used, capacity = used}: Gauge) => used / capacity;
+const gaugeUtilization = ({used, capacity = used}: Gauge) => used / capacity;
 
-function managementSupplies({months, rises}: GrowthForecast, catalog: Catalog): InstalledCapacity[] {
-  const standing = new Map<string, number>();
-  const supply = (month: number, management: Plan["management"]): InstalledCapacity => {
+function buildManagementTimeline({months, rises}: GrowthForecast, catalog: Catalog): InstalledCapacity[] {
+  // Management clusters are never removed, so each region keeps its highest count.
+  const highestCounts = new Map<string, number>();
+  const install = (management: Plan["management"], since?: number): InstalledCapacity => {
     for (const {name, managementClusters} of management.regions)
-      standing.set(name, Math.max(managementClusters, standing.get(name) ?? 0));
-    const counts = new Map(standing);
+      highestCounts.set(name, Math.max(managementClusters, highestCounts.get(name) ?? 0));
+    const counts = new Map(highestCounts);
+
     const isShort = (planned: Plan) =>
       planned.management.regions.some(({name, managementClusters}) => managementClusters > (counts.get(name) ?? 0));
     const gauges = (planned: Plan) => {
-      const held = isShort(planned) ? planWithFixedClusterCount(management, planned.scenario, catalog) : planned;
-      const isLifted = ({id}: Gauge) => planned.limits.every((own) => own.id !== id || own.demand <= own.usable);
-      const limits = limitGauges(held, catalog).filter(isLifted);
-      const fullest = isShort(planned) && greatest(limits, filled);
-      const isReason = fullest && filled(fullest) > ruleRow(catalog, "nearly-full").value / 100;
+      const fixedPlan = isShort(planned) ? planWithFixedClusterCount(management, planned.scenario, catalog) : planned;
+      const isSolvedByScaleOut = ({id}: Gauge) =>
+        planned.limits.every((limit) => limit.id !== id || limit.demand <= limit.usable);
+      const limits = limitGauges(fixedPlan, catalog).filter(isSolvedByScaleOut);
+
+      // The cause of a scale-out is the fullest limit if it is nearly full, and otherwise the cluster's size.
+      const fullest = isShort(planned) && greatest(limits, gaugeUtilization);
+      const isCausedByLimit = fullest && gaugeUtilization(fullest) > ruleRow(catalog, "nearly-full").value / 100;
       return [
-        ...limits.map((one) => (isReason && one === fullest ? {...one, isShort: true} : one)),
-        sizeGauge(held, isShort(planned) && !isReason)
+        ...limits.map((gauge) => (isCausedByLimit && gauge === fullest ? {...gauge, isShort: true} : gauge)),
+        sizeGauge(fixedPlan, isShort(planned) && !isCausedByLimit)
       ];
     };
-    return {month, isShort, gauges};
+    return {since, isShort, gauges};
   };
-  const rising = group(rises, ({month}) => month);
+
+  const scaleOutsByMonth = group(rises, ({month}) => month);
   return months.flatMap(({plan: planned}, month) => {
-    if (month) return rising.has(month) ? supply(month, planned.management) : [];
-    const first = supply(BEFORE, firstManagement(planned, catalog));
-    return first.isShort(planned) ? [first, supply(0, planned.management)] : first;
+    if (month) return scaleOutsByMonth.has(month) ? install(planned.management, month) : [];
+    const initial = install(firstManagement(planned, catalog));
+    return initial.isShort(planned) ? [initial, install(planned.management, 0)] : initial;
   });
 }
 
-/** The nodes of a running cluster count until the fleet takes another management cluster. */
-function hardwareSupplies(ahead: GrowthForecast, catalog: Catalog): InstalledCapacity[] {
-  const {growth, months, orders} = ahead;
+/** Lists the hardware over time. A running cluster's nodes count until the fleet needs a second management cluster. */
+function buildHardwareTimeline(forecast: GrowthForecast, catalog: Catalog): InstalledCapacity[] {
+  const {growth, months, orders} = forecast;
   const [start] = months;
   if (!start) return [];
-  const isKnown = hasKnownHosts(growth.scenario);
-  const supply = (month: number, standing: Inventory): InstalledCapacity => ({
-    month,
+
+  const hasExistingHosts = hasKnownHosts(growth.scenario);
+  const install = (inventory: Inventory, since?: number): InstalledCapacity => ({
+    since,
     isShort: (planned) =>
-      isKnown
-        ? ownHostsIn(planned, catalog, standing.hosts).some(({fitsWithOneLost}) => !fitsWithOneLost)
-        : isShort(standing, requiredInventory(planned, catalog)),
+      hasExistingHosts
+        ? ownHostsIn(planned, catalog, inventory.hosts).some(({fitsWithOneLost}) => !fitsWithOneLost)
+        : isShort(inventory, requiredInventory(planned, catalog)),
     gauges: (planned) =>
-      isKnown
-        ? ownHostGauges(planned, standing.hosts, catalog)
-        : [...serverGauges(planned, standing, catalog), ...machineGauges(planned, standing, catalog)]
+      hasExistingHosts
+        ? ownHostGauges(planned, inventory.hosts, catalog)
+        : [...serverGauges(planned, inventory, catalog), ...machineGauges(planned, inventory, catalog)]
   });
-  const standingIn = (at: number) =>
-    orders.findLast(({month}) => month <= at)?.next ?? requiredInventory(start.plan, catalog);
-  const ordered = (after: number) => orders.flatMap(({month, next}) => (month > after ? supply(month, next) : []));
+  const inventoryIn = (month: number) =>
+    orders.findLast((order) => order.month <= month)?.next ?? requiredInventory(start.plan, catalog);
+  const ordersFrom = (firstMonth: number) =>
+    orders.flatMap(({month, next}) => (month >= firstMonth ? install(next, month) : []));
+
   const nodes = ownNodesOf(growth.scenario);
   if (nodes.length) {
-    const several = months.findIndex(({plan, fleet}) => fleet.month > 0 && plan.management.clusters > 1);
-    if (several < 0) return nodeSupplies(nodes, months, catalog);
-    const own = nodeSupplies(nodes, months.slice(0, several), catalog);
-    return [...own, supply(several, standingIn(several)), ...ordered(several)];
+    const scaleOutMonth = months.find(({plan, fleet}) => fleet.month > 0 && plan.management.clusters > 1)?.fleet.month;
+    if (scaleOutMonth === undefined) return buildNodeTimeline(nodes, months, catalog);
+    return [
+      ...buildNodeTimeline(nodes, months.slice(0, scaleOutMonth), catalog),
+      install(inventoryIn(scaleOutMonth), scaleOutMonth),
+      ...ordersFrom(scaleOutMonth + 1)
+    ];
   }
-  if (!isKnown) return [supply(BEFORE, standingIn(0)), ...ordered(0)];
-  return [supply(BEFORE, {...standingIn(0), hosts: new Map()}), ...ordered(BEFORE)];
+
+  // The first order counts as initial capacity, unless it adds hosts to existing ones.
+  if (!hasExistingHosts) return [install(inventoryIn(0)), ...ordersFrom(1)];
+  return [install({...inventoryIn(0), hosts: new Map()}), ...ordersFrom(0)];
 }
 
-const YEAR = 12;
-
-/** What is short at the start is mended for that fleet, and what gets short later for a year. */
-function nodeSupplies(
-  first: readonly OwnNodes[],
+/**
+ * Lists the nodes of a running cluster over time. An upgrade at the start covers that month, and a later one a year.
+ */
+function buildNodeTimeline(
+  initialNodes: readonly OwnNodes[],
   months: GrowthForecast["months"],
   catalog: Catalog
 ): InstalledCapacity[] {
-  const supply = (month: number, nodes: readonly OwnNodes[]) =>
-    byGauges(month, (planned) => nodeGauges(planned, nodes, catalog));
-  let nodes = first;
-  const later = months.flatMap(({plan}, month) => {
+  const install = (nodes: readonly OwnNodes[], since?: number) =>
+    capacityFromGauges((planned) => nodeGauges(planned, nodes, catalog), since);
+
+  let nodes = initialNodes;
+  const upgrades = months.flatMap(({plan}, month) => {
     if (!nodesNeeded(nodes, plan, catalog).length) return [];
-    const largest = greatest(months.slice(month, month + (month ? YEAR : 1)), ({fleet}) => fleet.machines);
+
+    const largest = greatest(months.slice(month, month + (month ? MONTHS_PER_YEAR : 1)), ({fleet}) => fleet.machines);
     const changes = nodesNeeded(nodes, largest?.plan ?? plan, catalog);
-    const changed = changes.map(({needed}) => needed);
-    nodes = [...nodes.filter(({role}) => changed.every((one) => one.role !== role)), ...changed];
-    return {...supply(month, nodes), changes};
+    const upgraded = changes.map(({needed}) => needed);
+    nodes = [...nodes.filter(({role}) => upgraded.every((pool) => pool.role !== role)), ...upgraded];
+    return {...install(nodes, month), changes};
   });
-  return [supply(BEFORE, first), ...later];
+  return [install(initialNodes), ...upgrades];
 }

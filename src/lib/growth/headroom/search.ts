@@ -1,210 +1,368 @@
+// Finds how many workload clusters the installed capacity of a forecast supports, which resource runs out first, and in
+// which months. Every search plans several fleets, so results are computed on first use and cached.
+
 import {ascending, least} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
 import {memoize} from "../../engine/memoize.js";
 import {defineLazyProperties, lazy} from "../../engine/value.js";
 import {formatMessage} from "../../model/messages.js";
-import {bisectFirst} from "../../plan/capacity.js";
 import type {Plan} from "../../plan/plan.js";
-import {fields, type Scenario} from "../../scenario/fields.js";
+import type {Scenario} from "../../scenario/fields.js";
+import {
+  type CapacityBounds,
+  type CapacityTest,
+  findCapacityByBisection,
+  findCapacityByGalloping,
+  MAX_CLUSTERS
+} from "../../sizing/fleet/capacity-search.js";
 import {scaleScenario} from "../../sizing/placement/placement.js";
 import {formatNumber, formatQuantity, formatShort} from "../../text/format.js";
 import {scenarioAt} from "../fleet.js";
 import type {GrowthForecast} from "../forecast.js";
 import type {GrowthMonth} from "../inventory.js";
-import {tierOfRole} from "./gauges.js";
-import {type InstalledCapacity, type SupplyKind, suppliesOf, supplyKinds} from "./installed-capacity.js";
+import {type Gauge, tierOfRole} from "./gauges.js";
+import {
+  buildCapacityTimelines,
+  type CapacityKind,
+  type CapacityTimelines,
+  capacityKinds,
+  type InstalledCapacity
+} from "./installed-capacity.js";
 
+// Capacity that outlasts the forecast is searched for by galloping, starting at these multiples of the largest fleet in
+// the forecast. They are heuristics for keeping the number of plans low.
+const FIRST_GUESS_FACTOR = 1.25;
+const FIRST_STEP_FACTOR = 0.5;
+
+/** The largest fleet that one kind of installed capacity supports, and the resource that runs out beyond it. */
 export interface CapacityCeiling {
-  readonly kind: SupplyKind;
-  /** The most clusters that there is room for. */
+  readonly kind: CapacityKind;
+  /** The largest number of workload clusters that fits. */
   readonly clusters: number;
-  /** The id of the row that runs out. */
+  /** The ID of the resource or limit that runs out. */
   readonly reason: string;
-  /** "memory runs out". */
+  /** A clause that names what runs out, such as "memory runs out". */
   readonly lack: string;
-  /** What one cluster more takes, where figures tell it: "109 clusters take 280 GiB, and there are 256 GiB." */
+  /** A sentence that compares the demand of one more cluster with the capacity. It is empty if no figures apply. */
   readonly detail: string;
 }
 
-/** A month in which the fleet has more clusters than there is room for, unless something is done. */
+/** A month in which the fleet exceeds capacity unless something is bought or changed. */
 export interface Shortage extends CapacityCeiling {
   readonly month: number;
   readonly date: string;
 }
 
-export const MAX_CLUSTERS = fields.clusters.max;
+/** One kind of capacity as it is installed before the forecast starts, measured against the first month's fleet. */
+export interface InitialCapacity {
+  /** Returns the utilization gauges for the fleet when it is scaled to a number of clusters. */
+  readonly gaugesAt: (clusters: number) => readonly Gauge[];
+  /** The largest number of workload clusters that fits, or `MAX_CLUSTERS` if this capacity never runs out. */
+  readonly maxClusters: number;
+  /** Returns the ID of the resource that runs out. Call it only if this capacity does run out. */
+  readonly findReason: () => string;
+}
+
+/** The capacity questions that can be asked about one forecast. */
+export interface HeadroomSearch {
+  /** The capacity that is installed over time, for each kind. */
+  readonly supplies: CapacityTimelines;
+  /** The scenario that is scaled to find the capacity at the start. */
+  readonly initialTemplate: Scenario;
+  /** Returns the lowest ceiling before anything is added, or `undefined` if every plannable fleet fits. */
+  readonly initialCeiling: () => CapacityCeiling | undefined;
+  readonly initialCapacity: (kind: CapacityKind) => InitialCapacity;
+  /** Returns the shortages that begin in a month, the lowest ceiling first. */
+  readonly shortagesIn: (month: number) => readonly Shortage[];
+  /** Returns the capacity in clusters once a month's actions are done, or `null` if every plannable fleet fits. */
+  readonly capacityIn: (month: number) => number | null;
+}
+
+/** The inputs and caches that all searches in one forecast share. */
+interface SearchState {
+  readonly forecast: GrowthForecast;
+  readonly timelines: CapacityTimelines;
+  /** Returns the scenario to scale when testing other cluster counts in a month. It sets the machines per cluster. */
+  readonly templateFor: (month: GrowthMonth) => Scenario;
+  /** Returns the same probe for the same arguments, so that its results are reused. */
+  readonly probeFor: (kind: CapacityKind, installed: InstalledCapacity, template: Scenario) => CapacityProbe;
+}
+
+/** A probe tests one installed capacity against one scenario at different cluster counts, and caches what it finds. */
+interface CapacityProbe {
+  readonly kind: CapacityKind;
+  readonly installed: InstalledCapacity;
+  readonly template: Scenario;
+  readonly planAt: (clusters: number) => Plan;
+  readonly exceedsAt: CapacityTest;
+  /** Returns the bounds that follow from the forecast's months. They are cheap, because those plans already exist. */
+  readonly forecastBounds: () => CapacityBounds;
+  /** Returns the largest number of workload clusters that fits. */
+  readonly maxClusters: () => number;
+}
+
+/** Returns the capacity search for a forecast. Repeated calls return the same search, with its cached results. */
+export const createHeadroomSearch = memoize((forecast: GrowthForecast): HeadroomSearch => {
+  const state = createSearchState(forecast);
+  const start = forecast.months[0] as GrowthMonth;
+
+  return {
+    supplies: state.timelines,
+    initialTemplate: state.templateFor(start),
+    initialCeiling: lazy(() => {
+      const probes = capacityKinds.map((kind) => probeBeforeActions(state, kind, start));
+      const lowest = findLowestCapacity(probes, start);
+      return lowest && createCeiling(lowest.probe, lowest.clusters, start, forecast.catalog);
+    }),
+    initialCapacity: (kind) => {
+      const probe = probeBeforeActions(state, kind, start);
+      return {
+        gaugesAt: memoize((clusters: number) => probe.installed.gauges(probe.planAt(clusters))),
+        maxClusters: probe.maxClusters(),
+        findReason: () => createCeiling(probe, probe.maxClusters(), start, forecast.catalog).reason
+      };
+    },
+    shortagesIn: memoize((index: number) => findShortages(state, index)),
+    capacityIn: (index) => {
+      const month = forecast.months[index] as GrowthMonth;
+      const probes = capacityKinds.map((kind) => probeAfterActions(state, kind, month));
+      return findLowestCapacity(probes, month)?.clusters ?? null;
+    }
+  };
+});
+
+function createSearchState(forecast: GrowthForecast): SearchState {
+  const {scenario} = forecast.growth;
+  const state: SearchState = {
+    forecast,
+    timelines: buildCapacityTimelines(forecast, forecast.catalog),
+    // All months share one template, unless machines grow at a different rate than clusters.
+    templateFor: memoize(({fleet}: GrowthMonth) =>
+      scaleScenario(scenario, fleet.clusters).machines === fleet.machines ? scenario : scenarioAt(scenario, fleet)
+    ),
+    probeFor: memoize((kind: CapacityKind, installed: InstalledCapacity, template: Scenario) =>
+      createProbe(state, kind, installed, template)
+    )
+  };
+  return state;
+}
+
+function createProbe(
+  state: SearchState,
+  kind: CapacityKind,
+  installed: InstalledCapacity,
+  template: Scenario
+): CapacityProbe {
+  const planAt = (clusters: number) => state.forecast.planOf(scaleScenario(template, clusters));
+  const probe: CapacityProbe = {
+    kind,
+    installed,
+    template,
+    planAt,
+    exceedsAt: memoize((clusters: number) => installed.isShort(planAt(clusters))),
+    forecastBounds: lazy(() => findForecastBounds(state, probe)),
+    maxClusters: lazy(() => findMaxClusters(state, probe))
+  };
+  return probe;
+}
+
+/** Returns the probe for the capacity that a month begins with, before that month's purchases and changes. */
+function probeBeforeActions(state: SearchState, kind: CapacityKind, month: GrowthMonth): CapacityProbe {
+  const installed = state.timelines[kind].findLast(({since}) => since === undefined || since < month.fleet.month);
+  return state.probeFor(kind, installed as InstalledCapacity, state.templateFor(month));
+}
+
+/** Returns the probe for the capacity that is installed once a month's purchases and changes are done. */
+function probeAfterActions(state: SearchState, kind: CapacityKind, month: GrowthMonth): CapacityProbe {
+  const installed = state.timelines[kind].findLast(({since}) => since === undefined || since <= month.fleet.month);
+  return state.probeFor(kind, installed as InstalledCapacity, state.templateFor(month));
+}
+
+/** Tests the fleets of the months in which a capacity is installed, up to and including the month that replaces it. */
+function findForecastBounds({forecast, timelines, templateFor}: SearchState, probe: CapacityProbe): CapacityBounds {
+  const timeline = timelines[probe.kind];
+  const successor = timeline[timeline.indexOf(probe.installed) + 1];
+  const firstMonth = probe.installed.since ?? 0;
+  const lastMonth = successor?.since ?? forecast.months.length - 1;
+
+  const counts = forecast.months
+    .slice(firstMonth, lastMonth + 1)
+    .filter((month) => templateFor(month) === probe.template)
+    .map(({fleet}) => fleet.clusters)
+    .sort(ascending);
+  const fits = counts.findLast((clusters) => !probe.exceedsAt(clusters)) ?? 0;
+  return {fits, exceeds: counts.find((clusters) => clusters > fits)};
+}
+
+function findMaxClusters(state: SearchState, probe: CapacityProbe): number {
+  const bounds = probe.forecastBounds();
+  if (bounds.exceeds === undefined) return searchBeyondForecast(state, probe, bounds.fits);
+
+  const shared = probe.kind === "hardware" ? findSharedCeiling(state, probe, bounds.fits, bounds.exceeds) : undefined;
+  return shared ?? findCapacityByBisection(probe.exceedsAt, bounds);
+}
+
+/**
+ * Returns the capacity of the management clusters if the hardware runs out at the same count, or else `undefined`.
+ * That is the common case if both run out in the same month, and it saves a search that has to price every plan.
+ */
+function findSharedCeiling(
+  state: SearchState,
+  hardware: CapacityProbe,
+  fits: number,
+  exceeds: number
+): number | undefined {
+  const clusters = state.timelines.management
+    .map((installed) => state.probeFor("management", installed, hardware.template))
+    .find((management) => management.forecastBounds().exceeds === exceeds)
+    ?.maxClusters();
+  if (clusters === undefined || clusters < fits || clusters >= exceeds) return undefined;
+
+  return !hardware.exceedsAt(clusters) && hardware.exceedsAt(clusters + 1) ? clusters : undefined;
+}
+
+/** Finds the largest cluster count for a capacity that no month of the forecast exceeds. */
+function searchBeyondForecast(state: SearchState, probe: CapacityProbe, fits: number): number {
+  // Adding a management cluster spreads the load, so a larger fleet can fit where a smaller one did not. Test the point
+  // at which the management clusters are full first, because galloping could skip it.
+  if (probe.kind !== "management") {
+    const finalManagement = state.timelines.management.at(-1) as InstalledCapacity;
+    const fullAt = state.probeFor("management", finalManagement, probe.template).maxClusters();
+    if (fits < fullAt && fullAt < MAX_CLUSTERS && probe.exceedsAt(fullAt))
+      return findCapacityByBisection(probe.exceedsAt, {fits, exceeds: fullAt});
+  }
+
+  return findCapacityByGalloping(probe.exceedsAt, {
+    fits,
+    guess: Math.ceil(FIRST_GUESS_FACTOR * fits),
+    firstStep: Math.ceil(FIRST_STEP_FACTOR * fits) + 1
+  });
+}
+
+interface LowestCapacity {
+  readonly probe: CapacityProbe;
+  readonly clusters: number;
+}
+
+/** Returns the capacity that runs out first, or `undefined` if none does. The earlier probe wins a tie. */
+function findLowestCapacity(probes: readonly CapacityProbe[], month: GrowthMonth): LowestCapacity | undefined {
+  let lowest: LowestCapacity | undefined;
+  for (const probe of probes) {
+    const clusters = findCapacityBelow(probe, lowest, month.fleet.clusters);
+    if (clusters !== undefined) lowest = {probe, clusters};
+  }
+  return lowest;
+}
+
+/** Returns a probe's capacity if it is below the lowest so far, or else `undefined`. It searches only if it must. */
+function findCapacityBelow(
+  probe: CapacityProbe,
+  lowest: LowestCapacity | undefined,
+  currentClusters: number
+): number | undefined {
+  const {kind, exceedsAt} = probe;
+  if (kind === "limits" && lowest && !exceedsAt(Math.max(1, lowest.clusters))) return undefined;
+
+  const ceiling = lowest?.clusters ?? MAX_CLUSTERS;
+  if (probe.forecastBounds().fits < ceiling && probe.maxClusters() < ceiling) return probe.maxClusters();
+
+  // Hardware that is enough for more management clusters can be too small for fewer that are full.
+  const runsOutBeforeCeiling =
+    kind === "hardware" && lowest && ceiling > currentClusters && exceedsAt(ceiling) && !exceedsAt(currentClusters);
+  return runsOutBeforeCeiling
+    ? findCapacityByBisection(exceedsAt, {fits: currentClusters, exceeds: ceiling})
+    : undefined;
+}
+
+function findShortages(state: SearchState, index: number): Shortage[] {
+  const {months, catalog} = state.forecast;
+  const month = months[index] as GrowthMonth;
+  const previousMonth = months[index - 1];
+
+  const shortages = capacityKinds.flatMap((kind) => {
+    const probe = probeBeforeActions(state, kind, month);
+    const isExceededIn = (other: GrowthMonth) =>
+      state.probeFor(kind, probe.installed, state.templateFor(other)).exceedsAt(other.fleet.clusters);
+
+    // A shortage that continues from the previous month is reported again only in the month that resolves it.
+    const isReplaced = probe.installed !== probeAfterActions(state, kind, month).installed;
+    const isAlreadyReported = !isReplaced && previousMonth !== undefined && isExceededIn(previousMonth);
+    if (isAlreadyReported || !isExceededIn(month) || probe.maxClusters() >= month.fleet.clusters) return [];
+
+    // Spreading the ceiling would evaluate its lazy properties and lose its bottleneck name.
+    const ceiling = createCeiling(probe, probe.maxClusters(), month, catalog);
+    return Object.assign(ceiling, {month: index, date: month.fleet.date});
+  });
+  return shortages.sort((a, b) => a.clusters - b.clusters);
+}
 
 /** Holds the bottleneck names separately, because a `CapacityCeiling` is part of the released JSON. */
 const bottlenecks = new WeakMap<CapacityCeiling, () => string>();
 
 /** Returns the resource that limits capacity as a noun phrase, such as "platform worker CPU". */
-export function getBottleneck(end: CapacityCeiling): string | undefined {
-  return bottlenecks.get(end)?.();
+export function getBottleneck(ceiling: CapacityCeiling): string | undefined {
+  return bottlenecks.get(ceiling)?.();
 }
 
-/** Each end is searched for by plans, when somebody asks, and once. */
-export const createHeadroomSearch = memoize(searchRoom);
-
-function searchRoom(ahead: GrowthForecast) {
-  const {months, catalog} = ahead;
-  const supplies = suppliesOf(ahead, catalog);
-  const {isShort, monthsOf, lastOf, planOf, likeOf} = searches(ahead, supplies);
-  const standing = (kind: SupplyKind, at: number) =>
-    supplies[kind].findLast(({month}) => month <= at) as InstalledCapacity;
-  const endOf = (kind: SupplyKind, at: number, month: GrowthMonth, known?: number): CapacityCeiling => {
-    const [supply, like] = [standing(kind, at), likeOf(month)];
-    const clusters = known ?? lastOf(supply, like);
-    const over = () => (clusters ? planOf(like, clusters + 1) : month.plan);
-    const why = lazy(() => reasonOf(supply, planOf(like, Math.max(1, clusters)), over(), catalog));
-    const end = defineLazyProperties(
-      {kind, clusters},
-      {reason: () => why().reason, lack: () => why().lack, detail: () => why().detail}
-    );
-    bottlenecks.set(end, () => why().bottleneck);
-    return end;
-  };
-  /** The least that there is room for among fleets like that of a month, with what stands at some time. */
-  const leastIn = (at: number, month: GrowthMonth) =>
-    supplyKinds.reduce<{kind?: SupplyKind; clusters: number}>(
-      (found, kind) => {
-        const [supply, like] = [standing(kind, at), likeOf(month)];
-        const isFar = kind === "limits" && found.kind && !isShort(supply, like, Math.max(1, found.clusters));
-        const clusters = isFar || monthsOf(supply, like).fits >= found.clusters ? MAX_CLUSTERS : lastOf(supply, like);
-        if (clusters < found.clusters) return {kind, clusters};
-        // hardware that is enough for more management clusters may be too little for fewer that are full
-        const [now, isOver] = [month.fleet.clusters, (count: number) => isShort(supply, like, count)];
-        const isBetween =
-          kind === "hardware" && found.kind && found.clusters > now && isOver(found.clusters) && !isOver(now);
-        return isBetween ? {kind, clusters: bisectFirst(now, found.clusters, isOver) - 1} : found;
-      },
-      {clusters: MAX_CLUSTERS}
-    );
-  const shortagesIn = memoize((index: number): Shortage[] => {
-    const [before, month] = [months[index - 1], months[index] as GrowthMonth];
-    const found = supplyKinds.flatMap((kind) => {
-      const supply = standing(kind, index - 1);
-      const isOver = (one: GrowthMonth) => isShort(supply, likeOf(one), one.fleet.clusters);
-      const isNew = supply !== standing(kind, index) || !before || !isOver(before);
-      if (!isNew || !isOver(month)) return [];
-      const end = endOf(kind, index - 1, month);
-      return end.clusters < month.fleet.clusters ? Object.assign(end, {month: index, date: month.fleet.date}) : [];
-    });
-    return found.sort((a, b) => a.clusters - b.clusters);
+/** Creates a ceiling whose description is computed on first use, because it requires two more plans. */
+function createCeiling(probe: CapacityProbe, clusters: number, month: GrowthMonth, catalog: Catalog): CapacityCeiling {
+  const description = lazy(() => {
+    const fitting = probe.planAt(Math.max(1, clusters));
+    const exceeding = clusters ? probe.planAt(clusters + 1) : month.plan;
+    return describeBottleneck(probe.installed, fitting, exceeding, catalog);
   });
-  const start = months[0] as GrowthMonth;
-  const end = lazy(() => {
-    const {kind, clusters} = leastIn(-1, start);
-    return kind && endOf(kind, -1, start, clusters);
-  });
-  return {
-    supplies,
-    /** Where the room of the start ends; undefined where it is enough for all that can be planned. */
-    end,
-    /** Of a month, the first to run out first. */
-    shortagesIn,
-    /** For how many clusters there is room in a month, once all that is due by then is done; null for all that can be planned. */
-    clustersIn: (index: number) => orNull(leastIn(index, months[index] as GrowthMonth).clusters),
-    /** What stands of a kind before the start, read for so many clusters like those of the start, and where it ends. */
-    atStart: (kind: SupplyKind) => ({
-      gauges: memoize((clusters: number) => standing(kind, -1).gauges(planOf(likeOf(start), clusters))),
-      last: lastOf(standing(kind, -1), likeOf(start)),
-      reason: () => endOf(kind, -1, start).reason
-    }),
-    like: likeOf(start)
-  };
-}
 
-export const orNull = (clusters: number) => (clusters < MAX_CLUSTERS ? clusters : null);
-/** Searches among fleets that are alike, which remember what they found. */
-function searches(
-  {growth: {scenario}, months, planOf: planFor}: GrowthForecast,
-  supplies: Record<SupplyKind, InstalledCapacity[]>
-) {
-  /** Where machines do not follow the clusters, the fleet of each month is like no other. */
-  const likeOf = memoize(
-    ({fleet}: GrowthMonth): Scenario =>
-      scaleScenario(scenario, fleet.clusters).machines === fleet.machines ? scenario : scenarioAt(scenario, fleet)
+  const ceiling = defineLazyProperties(
+    {kind: probe.kind, clusters},
+    {reason: () => description().reason, lack: () => description().lack, detail: () => description().detail}
   );
-  const planOf = (like: Scenario, clusters: number) => planFor(scaleScenario(like, clusters));
-  const isShort = memoize((supply: InstalledCapacity, like: Scenario, clusters: number) =>
-    supply.isShort(planOf(like, clusters))
-  );
-  /** The largest fleet of the months that a supply is enough for, and the next one until another takes its place. */
-  const monthsOf = memoize((supply: InstalledCapacity, like: Scenario) => {
-    const [next = months.length] = Object.values(supplies).flatMap(
-      (all) => all[all.indexOf(supply) + 1 || -1]?.month ?? []
-    );
-    const served = months.slice(Math.max(0, supply.month), next + 1).filter((month) => likeOf(month) === like);
-    const known = served.map(({fleet}) => fleet.clusters).sort(ascending);
-    const fits = known.findLast((clusters) => !isShort(supply, like, clusters)) ?? 0;
-    return {fits, over: known.find((clusters) => clusters > fits)};
-  });
-  const lastOf = memoize((supply: InstalledCapacity, like: Scenario): number => {
-    const {fits, over} = monthsOf(supply, like);
-    const isOver = (clusters: number) => isShort(supply, like, clusters);
-    if (over !== undefined) {
-      // most hardware ends where the management clusters of the same month do, whose plans need no prices
-      const same =
-        supplies.hardware.includes(supply) && supplies.management.find((one) => monthsOf(one, like).over === over);
-      const guess = same ? lastOf(same, like) : over;
-      return guess >= fits && guess < over && !isOver(guess) && isOver(guess + 1)
-        ? guess
-        : bisectFirst(fits, over, isOver) - 1;
-    }
-    // more management clusters may fit again where fewer did not
-    const management = supplies.management.at(-1) as InstalledCapacity;
-    const full = supplies.management.includes(supply) ? MAX_CLUSTERS : lastOf(management, like);
-    if (fits < full && full < MAX_CLUSTERS && isOver(full)) return bisectFirst(fits, full, isOver) - 1;
-    return findMaxClusters(isOver, fits, Math.ceil(1.25 * fits), Math.ceil(fits / 2) + 1);
-  });
-  return {likeOf, planOf, isShort, monthsOf, lastOf};
+  bottlenecks.set(ceiling, () => description().bottleneck);
+  return ceiling;
 }
 
-/** The most clusters that fit, from a number that does on: by steps that grow from a guess, and then by halves. */
-export function findMaxClusters(
-  isOver: (clusters: number) => boolean,
-  known: number,
-  guess: number,
-  first: number
-): number {
-  let [fits, over] = [known, MAX_CLUSTERS + 1];
-  for (
-    let [at, step] = [Math.min(MAX_CLUSTERS, Math.max(known + 1, guess)), first];
-    fits < at && at < over;
-    step *= 4
-  ) {
-    if (isOver(at)) [over, at] = [at, at - step];
-    else [fits, at] = [at, Math.min(MAX_CLUSTERS, at + step)];
-  }
-  return bisectFirst(fits, over, isOver) - 1;
+interface BottleneckDescription extends Pick<CapacityCeiling, "reason" | "lack" | "detail"> {
+  readonly bottleneck: string;
 }
 
-/** The fullest of what is short with one cluster more than there is room for. */
-function reasonOf(
-  supply: InstalledCapacity,
+/** Describes the most overloaded resource in the smallest plan that exceeds capacity. */
+function describeBottleneck(
+  installed: InstalledCapacity,
   fitting: Plan,
-  over: Plan,
+  exceeding: Plan,
   catalog: Catalog
-): Pick<CapacityCeiling, "reason" | "lack" | "detail"> & {readonly bottleneck: string} {
-  const short = supply.gauges(over).filter(({isShort}) => isShort);
-  const gauge = least(short, ({used, capacity}) => (used ? (capacity ?? used) / used : 1));
-  if (!gauge) throw new Error(`${over.scenario.clusters} clusters exceed capacity, but no bottleneck was found`);
-  const {id, kind, words, unit, used, capacity = used} = gauge;
-  const tiers = ({bill}: Plan) => bill.map(({role}) => tierOfRole(role));
-  const own =
-    kind === "hosts" || kind === "machines" ? tiers(over).find((one) => !tiers(fitting).includes(one)) : undefined;
-  const [takes, has] = [used, capacity].map((amount) => formatQuantity(amount, unit, formatAmount));
+): BottleneckDescription {
+  const {clusters} = exceeding.scenario;
+  const shortGauges = installed.gauges(exceeding).filter(({isShort}) => isShort);
+  const gauge = least(shortGauges, ({used, capacity}) => (used ? (capacity ?? used) / used : 1));
+  if (!gauge) throw new Error(`${clusters} clusters exceed capacity, but no bottleneck was found`);
+
+  const {id, kind, params, unit, used, capacity = used} = gauge;
+  const newTier = kind === "hosts" || kind === "machines" ? findNewTier(fitting, exceeding) : undefined;
+  const usedText = formatQuantity(used, unit, formatGaugeValue);
+  const capacityText = formatQuantity(capacity, unit, formatGaugeValue);
+
   return {
     reason: id,
-    bottleneck: formatMessage(catalog, `room/${kind}`, words),
-    lack: formatMessage(catalog, `room-lack/${kind}`, words),
+    bottleneck: formatMessage(catalog, `room/${kind}`, params),
+    lack: formatMessage(catalog, `room-lack/${kind}`, params),
     detail: formatMessage(catalog, "room-detail", {
-      ...{clusters: over.scenario.clusters, takes, has},
-      own: own && formatMessage(catalog, "machines/own", {[own]: true}),
-      isOver: kind !== "limit" && used > capacity && takes !== has,
+      clusters,
+      takes: usedText,
+      has: capacityText,
+      own: newTier && formatMessage(catalog, "machines/own", {[newTier]: true}),
+      isOver: kind !== "limit" && used > capacity && usedText !== capacityText,
       hasGaps: kind === "hosts" && used <= capacity
     }).trim()
   };
 }
 
-export const formatAmount = (value: number) => (value < 100 ? formatShort(value) : formatNumber(Math.round(value)));
+/** Returns the first tier that has dedicated nodes only in the larger plan, or `undefined` if there is none. */
+function findNewTier(smaller: Plan, larger: Plan): string | undefined {
+  const existingTiers = smaller.bill.map(({role}) => tierOfRole(role));
+  return larger.bill.map(({role}) => tierOfRole(role)).find((tier) => !existingTiers.includes(tier));
+}
+
+/** Formats a resource's usage or capacity, with decimals only for values below 100. */
+export function formatGaugeValue(value: number): string {
+  return value < 100 ? formatShort(value) : formatNumber(Math.round(value));
+}

@@ -1,8 +1,16 @@
+// Builds the headroom table: each resource that can run out, how much of it is used, and how many workload clusters it
+// supports if nothing is added after the start.
+
 import type {Catalog} from "../../catalog/tables.js";
 import {memoize} from "../../engine/memoize.js";
 import {defineLazyProperties} from "../../engine/value.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Scenario} from "../../scenario/fields.js";
+import {
+  extrapolateToFullUtilization,
+  findCapacityByGalloping,
+  MAX_CLUSTERS
+} from "../../sizing/fleet/capacity-search.js";
 import {scaleScenario} from "../../sizing/placement/placement.js";
 import {formatCount, formatQuantity} from "../../text/format.js";
 import {toSentenceCase} from "../../text/sentence-case.js";
@@ -11,161 +19,246 @@ import {forecastGrowth, type GrowthForecast} from "../forecast.js";
 import type {GrowthMonth} from "../inventory.js";
 import {type Gauge, limitGauges} from "./gauges.js";
 import {firstManagement, planWithFixedClusterCount} from "./installed-capacity.js";
-import {createHeadroomSearch, findMaxClusters, formatAmount, MAX_CLUSTERS, orNull, type Shortage} from "./search.js";
+import {createHeadroomSearch, formatGaugeValue, type InitialCapacity, type Shortage} from "./search.js";
 
-/** Something that can run out, if nothing is bought or built after the start. */
+/** A forecast without growth needs a start date, but its capacity does not depend on it. */
+const ARBITRARY_DATE = "2000-01-01";
+
+/** A limit's slope is measured between the current fleet and one this many times as large, to even out rounding. */
+const SLOPE_SAMPLE_FACTOR = 4;
+
+/** When galloping for a hardware resource, the first step is this fraction of the count that is known to fit. */
+const HARDWARE_STEP_FRACTION = 0.25;
+
+/** A resource or limit that can run out if nothing is bought or built after the start. */
 export interface RoomRow {
-  /** "hosts/memoryGiB", "machines/platform", or the id of a limit. */
+  /** The ID of the resource, such as "hosts/memoryGiB" or "machines/platform", or the ID of a limit. */
   readonly id: string;
   readonly name: string;
-  /** What its capacity holds for: "with one host down". */
+  /** The condition under which the capacity applies, such as "with one host down". */
   readonly note: string;
   readonly unit: string;
   readonly used: number;
   readonly capacity: number;
-  /** What is used on the day that is planned for; null without such a day. */
+  /** The usage at the planning horizon, or `null` if there is no forecast. */
   readonly later: number | null;
-  /** For how many clusters like those of the fleet it is enough; null for more than can be planned. */
+  /** The number of workload clusters that the resource supports, or `null` if it supports every plannable fleet. */
   readonly clusters: number | null;
-  /** The first month in which the fleet has more; null where none that is looked ahead to has. */
+  /** The date of the first month in which the resource runs out, or `null` if it lasts through the forecast. */
   readonly runsOut: string | null;
 }
 
+/** The capacity of a management plane at the start of a forecast and in each of its months. */
 export interface Room {
-  /** The most that there is room for if nothing is bought or built after the start; null for all that can be planned. */
+  /** The capacity in workload clusters if nothing is added after the start, or `null` if every plannable fleet fits. */
   readonly enough: number | null;
-  /** The first to run out stands first. */
+  /** The resources and limits, in the order in which they run out. */
   readonly rows: readonly RoomRow[];
-  /** With all that is due by each month done. */
+  /** The fleet size and capacity in each month, assuming that every action is completed on time. */
   readonly months: readonly {readonly date: string; readonly clusters: number; readonly room: number | null}[];
-  /** The first of each month that has one. */
+  /** The first shortage of each month that has one. */
   readonly shortages: readonly Shortage[];
 }
 
-export function forecastHeadroom(ahead: GrowthForecast): Room {
-  const {end, clustersIn, shortagesIn} = createHeadroomSearch(ahead);
+/** Returns the capacity and the shortages of a forecast. Each property is computed on first use. */
+export function forecastHeadroom(forecast: GrowthForecast): Room {
+  const {initialCeiling, capacityIn, shortagesIn} = createHeadroomSearch(forecast);
   return defineLazyProperties(
     {},
     {
-      enough: () => end()?.clusters ?? null,
-      rows: () => rowsOf(ahead),
-      months: () => ahead.months.map(({fleet: {month, date, clusters}}) => ({date, clusters, room: clustersIn(month)})),
-      shortages: () => ahead.months.flatMap((_, month) => shortagesIn(month).slice(0, 1))
+      enough: () => initialCeiling()?.clusters ?? null,
+      rows: () => buildRows(forecast),
+      months: () =>
+        forecast.months.map(({fleet: {month, date, clusters}}) => ({date, clusters, room: capacityIn(month)})),
+      shortages: () => forecast.months.flatMap((_, month) => shortagesIn(month).slice(0, 1))
     }
   );
 }
 
+/** Returns the headroom of a scenario's current fleet, ignoring its growth settings. */
 export function roomNow(scenario: Scenario, catalog: Catalog): Room {
-  return forecastHeadroom(
-    forecastGrowth({...scenario, to: "none", by: "none", mode: "compound", horizon: 0}, catalog, ANY_DAY)
-  );
+  const withoutGrowth: Scenario = {...scenario, to: "none", by: "none", mode: "compound", horizon: 0};
+  return forecastHeadroom(forecastGrowth(withoutGrowth, catalog, ARBITRARY_DATE));
 }
 
-const ANY_DAY = "2000-01-01";
+/** Returns the gauges of the fleet when it is scaled to a number of workload clusters. */
+type GaugeReader = InitialCapacity["gaugesAt"];
 
-const idsOf = (gauges: readonly Gauge[]) => [...new Set(gauges.map(({id}) => id))];
-const shortOf = (gauges: readonly Gauge[], id: string) => gauges.find((gauge) => gauge.id === id && gauge.isShort);
-
-/** No row ends before the room does, and those that end the room or the management clusters end with them. */
-function rowsOf(ahead: GrowthForecast): RoomRow[] {
-  const {months, catalog} = ahead;
-  const {atStart, end, like, shortagesIn} = createHeadroomSearch(ahead);
-  const [first, managed] = [end(), atStart("management")];
-  const full = managed.last;
-  const ends = new Map([
-    ...(full < MAX_CLUSTERS ? [[managed.reason(), full] as const] : []),
-    ...(first ? [[first.reason, first.clusters] as const] : [])
-  ]);
-  const management = firstManagement((months[0] as GrowthMonth).plan, catalog);
-  const held = memoize((clusters: number) =>
-    limitGauges(planWithFixedClusterCount(management, scaleScenario(like, clusters), catalog), catalog, true)
-  );
-  const idsIn = (gauges: Found["gauges"]) =>
-    idsOf(
-      [like.clusters, ...Array.from(ends.values(), (last) => last + 1)].flatMap((clusters, index) =>
-        gauges(clusters).filter(({id}) => !index || ends.has(id))
-      )
-    );
-  const limits = idsIn(held).map((id) => ({
-    id,
-    gauges: held,
-    clusters: ends.get(id) ?? lastWithin(held, id, like.clusters)
-  }));
-  const size = ends.has("size") ? [{id: "size", gauges: managed.gauges, clusters: full}] : [];
-  const hardware = [atStart("hardware"), atStart("objects"), atStart("account")].flatMap(({gauges, last}) =>
-    idsIn(gauges).flatMap((id) => {
-      const isOver = (clusters: number) => shortOf(gauges(clusters), id) !== undefined;
-      const isFitted = id.startsWith("machines/") && !ends.has(id); // more management clusters take more, full or not
-      if (isFitted && (last >= full || !isOver(Math.max(full, like.clusters)))) return [];
-      const guess = last < full && isOver(full) ? full : last + 1;
-      return {id, gauges, clusters: ends.get(id) ?? findMaxClusters(isOver, last, guess, Math.ceil(last / 4) + 1)};
-    })
-  );
-  return [...size, ...limits, ...hardware]
-    .map((found) => ({...found, clusters: Math.max(found.clusters, first?.clusters ?? MAX_CLUSTERS)}))
-    .sort((a, b) => a.clusters - b.clusters || Number(b.id === first?.reason) - Number(a.id === first?.reason))
-    .map((found) => rowOf(found, ahead, shortagesIn, catalog));
-}
-
-/** What is used of a limit grows nearly along a line, which leads to where it ends. */
-function lastWithin(gauges: (clusters: number) => readonly Gauge[], id: string, now: number): number {
-  const filled = (clusters: number) => {
-    const {used = 0, capacity = 1} = gauges(clusters).find((gauge) => gauge.id === id) ?? {};
-    return used / capacity;
-  };
-  const along = (a: number, b: number) => {
-    const each = (filled(b) - filled(a)) / (b - a);
-    return each > 0 ? Math.max(1, Math.min(MAX_CLUSTERS, Math.floor(b + (1 - filled(b)) / each))) : MAX_CLUSTERS;
-  };
-  const far = along(now, now < MAX_CLUSTERS / 4 ? 4 * now : Math.floor(now / 2));
-  const isOver = (clusters: number) => shortOf(gauges(clusters), id) !== undefined;
-  const guess = isOver(now) ? 1 : far === now || (far === MAX_CLUSTERS && !isOver(far)) ? far : along(now, far);
-  return findMaxClusters(isOver, isOver(now) ? 0 : now, guess, 1);
-}
-
-interface Found {
+/** One resource and the number of workload clusters that it supports, which is `MAX_CLUSTERS` if it never runs out. */
+interface ResourceCapacity {
   readonly id: string;
-  readonly gauges: (clusters: number) => readonly Gauge[];
-  readonly clusters: number;
+  readonly gaugesAt: GaugeReader;
+  readonly maxClusters: number;
 }
 
-/** A row tells of the region or the resource that is short first. */
-function rowOf(
-  {id, gauges, clusters}: Found,
-  {months}: GrowthForecast,
-  shortagesIn: (month: number) => readonly Shortage[],
-  catalog: Catalog
-): RoomRow {
-  const [now, then] = [months[0]?.fleet.clusters ?? 1, months.at(-1)?.fleet.clusters ?? 1];
-  const part = clusters < MAX_CLUSTERS ? shortOf(gauges(clusters + 1), id)?.part : undefined;
-  const at = (count: number) => {
-    const own = gauges(count).filter((gauge) => gauge.id === id);
-    return own.find((gauge) => gauge.part === part) ?? own[0];
+/** The results of the headroom search that every row must agree with. */
+interface KnownCeilings {
+  readonly currentClusters: number;
+  /** The number of workload clusters at which the initial management clusters are full. */
+  readonly managementCapacity: number;
+  /** The capacity of the resources that limit the management clusters and the whole plan, by resource ID. */
+  readonly byResource: ReadonlyMap<string, number>;
+}
+
+function buildRows(forecast: GrowthForecast): RoomRow[] {
+  const {initialCapacity, initialCeiling, initialTemplate} = createHeadroomSearch(forecast);
+  const lowest = initialCeiling();
+  const management = initialCapacity("management");
+
+  const byResource = new Map<string, number>();
+  if (management.maxClusters < MAX_CLUSTERS) byResource.set(management.findReason(), management.maxClusters);
+  if (lowest) byResource.set(lowest.reason, lowest.clusters);
+  const known = {currentClusters: initialTemplate.clusters, managementCapacity: management.maxClusters, byResource};
+
+  const limits = measureLimits(forecast, initialTemplate, known);
+  const size = byResource.has("size")
+    ? [{id: "size", gaugesAt: management.gaugesAt, maxClusters: management.maxClusters}]
+    : [];
+  const hardware = (["hardware", "objects", "account"] as const).flatMap((kind) =>
+    measureHardware(initialCapacity(kind), known)
+  );
+
+  // No resource runs out before the plan as a whole does, and the plan's bottleneck comes first in a tie.
+  const planCapacity = lowest?.clusters ?? MAX_CLUSTERS;
+  const isBottleneck = ({id}: ResourceCapacity) => Number(id === lowest?.reason);
+  return [...size, ...limits, ...hardware]
+    .map((resource) => ({...resource, maxClusters: Math.max(resource.maxClusters, planCapacity)}))
+    .sort((a, b) => a.maxClusters - b.maxClusters || isBottleneck(b) - isBottleneck(a))
+    .map((resource) => buildRow(resource, forecast));
+}
+
+/** Lists the resources that the current fleet uses, and the bottlenecks that appear only once it reaches a ceiling. */
+function listResourceIds(gaugesAt: GaugeReader, {currentClusters, byResource}: KnownCeilings): string[] {
+  const current = gaugesAt(currentClusters);
+  const bottlenecks = [...byResource.values()]
+    .flatMap((maxClusters) => gaugesAt(maxClusters + 1))
+    .filter(({id}) => byResource.has(id));
+  return [...new Set([...current, ...bottlenecks].map(({id}) => id))];
+}
+
+function findShortGauge(gauges: readonly Gauge[], id: string): Gauge | undefined {
+  return gauges.find((gauge) => gauge.id === id && gauge.isShort);
+}
+
+/** Finds the capacity of each scaling limit, with the number of management clusters held at its initial value. */
+function measureLimits(
+  {months, catalog}: GrowthForecast,
+  template: Scenario,
+  known: KnownCeilings
+): ResourceCapacity[] {
+  const management = firstManagement((months[0] as GrowthMonth).plan, catalog);
+  const gaugesAt = memoize((clusters: number) =>
+    limitGauges(planWithFixedClusterCount(management, scaleScenario(template, clusters), catalog), catalog, true)
+  );
+
+  return listResourceIds(gaugesAt, known).map((id) => ({
+    id,
+    gaugesAt,
+    maxClusters: known.byResource.get(id) ?? findLimitCapacity(gaugesAt, id, known.currentClusters)
+  }));
+}
+
+/** Finds the cluster count that one limit supports. Usage is nearly linear, so extrapolation gives a close guess. */
+function findLimitCapacity(gaugesAt: GaugeReader, id: string, currentClusters: number): number {
+  const exceedsAt = (clusters: number) => findShortGauge(gaugesAt(clusters), id) !== undefined;
+  if (exceedsAt(currentClusters)) return findCapacityByGalloping(exceedsAt, {fits: 0, guess: 1, firstStep: 1});
+
+  const pointAt = (clusters: number) => {
+    const {used = 0, capacity = 1} = gaugesAt(clusters).find((gauge) => gauge.id === id) ?? {};
+    return {clusters, ratio: used / capacity};
   };
-  const {kind, words, unit, used, capacity} = at(now) ?? {...(at(clusters + 1) as Gauge), used: 0};
-  const name = formatMessage(catalog, `room/${kind}`, words);
-  const isShort = ({fleet}: GrowthMonth) =>
-    fleet.clusters > clusters || (fleet.month > 0 && shortagesIn(fleet.month).some(({reason}) => reason === id));
+  const extrapolateThrough = (clusters: number) =>
+    Math.max(1, Math.floor(extrapolateToFullUtilization(pointAt(currentClusters), pointAt(clusters))));
+
+  // Estimate from a distant sample, which is a smaller fleet if a larger one cannot be planned. Then refine once.
+  const largerSample = SLOPE_SAMPLE_FACTOR * currentClusters;
+  const estimate = extrapolateThrough(largerSample < MAX_CLUSTERS ? largerSample : Math.floor(currentClusters / 2));
+  const isFinal = estimate === currentClusters || (estimate === MAX_CLUSTERS && !exceedsAt(estimate));
+  const guess = isFinal ? estimate : extrapolateThrough(estimate);
+
+  return findCapacityByGalloping(exceedsAt, {fits: currentClusters, guess, firstStep: 1});
+}
+
+/** Finds the capacity of each hardware resource or quota. All of them fit up to the capacity of their kind. */
+function measureHardware({gaugesAt, maxClusters: fits}: InitialCapacity, known: KnownCeilings): ResourceCapacity[] {
+  const {currentClusters, managementCapacity, byResource} = known;
+  const runsOutBeforeManagement = fits < managementCapacity;
+
+  return listResourceIds(gaugesAt, known).flatMap((id) => {
+    const knownCapacity = byResource.get(id);
+    const exceedsAt = (clusters: number) => findShortGauge(gaugesAt(clusters), id) !== undefined;
+
+    // A new management cluster needs more nodes however full the existing ones are. A tier's nodes therefore get a row
+    // only if they run out while the management clusters still have capacity.
+    if (id.startsWith("machines/") && knownCapacity === undefined) {
+      if (!runsOutBeforeManagement || !exceedsAt(Math.max(managementCapacity, currentClusters))) return [];
+    }
+
+    const guess = runsOutBeforeManagement && exceedsAt(managementCapacity) ? managementCapacity : fits + 1;
+    const firstStep = Math.ceil(HARDWARE_STEP_FRACTION * fits) + 1;
+    return {id, gaugesAt, maxClusters: knownCapacity ?? findCapacityByGalloping(exceedsAt, {fits, guess, firstStep})};
+  });
+}
+
+/**
+ * Builds a resource's row. If the resource has several gauges, such as one per region, it shows the first to run out.
+ */
+function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: GrowthForecast): RoomRow {
+  const {months, catalog} = forecast;
+  const {shortagesIn} = createHeadroomSearch(forecast);
+  const hasForecast = months.length > 1;
+  const hasCeiling = maxClusters < MAX_CLUSTERS;
+
+  const shortScope = hasCeiling ? findShortGauge(gaugesAt(maxClusters + 1), id)?.scope : undefined;
+  const gaugeAt = (clusters: number) => {
+    const gauges = gaugesAt(clusters).filter((gauge) => gauge.id === id);
+    return gauges.find(({scope}) => scope === shortScope) ?? gauges[0];
+  };
+
+  // A resource that the current fleet does not use yet is described by its gauge at the ceiling.
+  const current = gaugeAt(months[0]?.fleet.clusters ?? 1) ?? {...(gaugeAt(maxClusters + 1) as Gauge), used: 0};
+  const {kind, params, unit, used, capacity} = current;
+  const isExceededIn = ({fleet}: GrowthMonth) =>
+    fleet.clusters > maxClusters || (fleet.month > 0 && shortagesIn(fleet.month).some(({reason}) => reason === id));
+
   return {
-    ...{id, name: toSentenceCase(name), note: formatMessage(catalog, `room-note/${kind}`, words)},
-    ...{unit, used, capacity: capacity ?? at(Math.max(1, clusters))?.used ?? used},
-    later: months.length > 1 ? (at(then)?.used ?? 0) : null,
-    clusters: orNull(clusters),
-    runsOut: (months.length > 1 && months.find(isShort)?.fleet.date) || null
+    id,
+    name: toSentenceCase(formatMessage(catalog, `room/${kind}`, params)),
+    note: formatMessage(catalog, `room-note/${kind}`, params),
+    unit,
+    used,
+    capacity: capacity ?? gaugeAt(Math.max(1, maxClusters))?.used ?? used,
+    later: hasForecast ? (gaugeAt(months.at(-1)?.fleet.clusters ?? 1)?.used ?? 0) : null,
+    clusters: hasCeiling ? maxClusters : null,
+    runsOut: hasForecast ? (months.find(isExceededIn)?.fleet.date ?? null) : null
   };
 }
 
-export function roomCells({id, used, capacity, later, unit, clusters, runsOut}: RoomRow) {
-  const amount = (value: number) => formatQuantity(value, unit, formatAmount);
+/** The text of the cells in one row of the headroom table. */
+export interface HeadroomCells {
+  /** The current usage and the capacity, such as "12 of 64 GiB". */
+  readonly now: string;
+  /** The usage at the planning horizon. It is empty if there is no forecast. */
+  readonly later: string;
+  /** The number of workload clusters that the resource supports. */
+  readonly enough: string;
+  /** The month in which the resource runs out. It is empty if the resource lasts through the forecast. */
+  readonly until: string;
+}
+
+/** Formats one row of the headroom table for display. */
+export function roomCells({id, used, capacity, later, unit, clusters, runsOut}: RoomRow): HeadroomCells {
+  const formatWithUnit = (value: number) => formatQuantity(value, unit, formatGaugeValue);
   const isHardware = /^(?:hosts|machines)\//.test(id);
-  const ending = runsOut === null ? "" : `${isHardware ? "full" : "reached"} in ${dateText(runsOut)}`;
+  const runsOutText = runsOut === null ? "" : `${isHardware ? "full" : "reached"} in ${dateText(runsOut)}`;
+
   return {
     now:
       used > capacity
-        ? `${amount(used)} needed, ${amount(capacity)} usable`
-        : `${formatAmount(used)} of ${amount(capacity)}`,
-    later: later === null ? "" : amount(later),
+        ? `${formatWithUnit(used)} needed, ${formatWithUnit(capacity)} usable`
+        : `${formatGaugeValue(used)} of ${formatWithUnit(capacity)}`,
+    later: later === null ? "" : formatWithUnit(later),
     enough: clusters === null ? `over ${formatCount(MAX_CLUSTERS, "clusters")}` : formatCount(clusters, "clusters"),
-    until: used > capacity ? "over capacity now" : ending
+    until: used > capacity ? "over capacity now" : runsOutText
   };
 }

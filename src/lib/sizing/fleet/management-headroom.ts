@@ -1,3 +1,5 @@
+// Finds how many workload clusters a plan's management clusters support, and what the next workload cluster requires.
+
 import {sum} from "d3-array";
 import type {Formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
@@ -9,173 +11,160 @@ import {
   representativeNumber,
   type Value
 } from "../../engine/value.js";
-import {fields} from "../../scenario/fields.js";
 import {createSizingContext} from "../base/context.js";
 import {subfleetsOf} from "../base/environments.js";
 import {standardManagementCluster} from "../cluster/size-cluster.js";
 import {raisedTo, scaleScenario} from "../placement/placement.js";
+import {findCapacityByInterpolation, MAX_CLUSTERS, type UtilizationById} from "./capacity-search.js";
 import {
   addClustersUntilWithinLimits,
   isRaisedBy,
-  isWithin,
   type SizedSubfleet,
   sizeAtClusterCount,
   withFields
 } from "./cluster-count.js";
 import type {ManagedFleet} from "./subfleets.js";
 
-/** How far the management clusters of a plan go as its fleet grows, at the machines that it has for each cluster. */
+/** The capacity of a plan's management clusters, at the current number of machines per workload cluster. */
 export interface RoomToGrow {
-  /** What is kept free of every limit, in per cent. */
+  /** The percentage of every limit that stays unused. */
   readonly freePercent: Value;
-  /** The most workload clusters that they carry with that kept free. */
+  /** The largest number of workload clusters that the management clusters support with that headroom. */
   readonly clusters: Value;
-  /** What one cluster more asks for; null where no fleet that can be planned asks for more. */
+  /** What one more workload cluster requires, or `null` if every plannable fleet fits. */
   readonly next: NextStep | null;
 }
 
 interface NextStep {
-  /** As many as there are where their number is set, or where more of them do not help. */
+  /** The required number of management clusters. It is unchanged if the number is fixed or if more would not help. */
   readonly managementClusters: Value;
-  /** The limit that asks for them; empty where their size does, or a rule of the guide. */
+  /** The ID of the limit that is reached. It is empty if the cause is cluster size or a rule of the guide. */
   readonly limit: string;
 }
 
+/** The management cluster's size and the guide's rules are not limits, so they are reported with an empty ID. */
+const NO_LIMIT_ID = "";
+
+/** Returns the formula that explains a capacity in workload clusters, which is found by a search. */
 export function carriedClusters(count: number): Formula {
   return {
     prose: "searched",
     names: ["clusters", "machines", "headroom"],
-    write: (clusters, machines, free) =>
-      `largest cluster count that leaves ${free}% of every limit unused, at the current machines per cluster (${machines} / ${clusters})`,
+    write: (clusters, machines, headroomPercent) =>
+      `largest cluster count that leaves ${headroomPercent}% of every limit unused, at the current machines per cluster (${machines} / ${clusters})`,
     apply: () => count
   };
 }
 
-/** How far the management clusters of a plan go. It is searched for when somebody asks, by a few smaller fleets. */
+/** Returns the capacity of a plan's management clusters. The search sizes several fleets, so it runs on first use. */
 export function managementHeadroom(planned: ManagedFleet): RoomToGrow {
   const {context, management} = planned;
   const {input} = context;
   const search = lazy(() => {
-    const uses = usedOf(planned.subfleets.map((managed) => ({managed, count: countOf(managed)})));
-    return evaluateAsNumbers(() => searchRoom(planned, uses));
+    const utilization = measureUtilization(
+      planned.subfleets.map((sized) => ({sized, installedCount: countManagementClusters(sized)}))
+    );
+    return evaluateAsNumbers(() => searchCapacity(planned, utilization));
   });
   return defineLazyProperties(
     {},
     {
       freePercent: () => input("headroomPercent"),
       clusters: () => {
-        const rule = carriedClusters(search().clusters);
+        const formula = carriedClusters(search().clusters);
         const fleet = [input("clusters"), input("machines"), input("headroomPercent")];
-        return figure("Capacity in workload clusters", "clusters", rule, ...fleet);
+        return figure("Capacity in workload clusters", "clusters", formula, ...fleet);
       },
       next: () => {
-        const found = search().next();
-        if (!found) return null;
-        const rule = raisedTo(found.managementClusters);
-        const taken = figure(
+        const nextStep = search().next();
+        if (!nextStep) return null;
+        const formula = raisedTo(nextStep.managementClusters);
+        const required = figure(
           "Management clusters required once capacity is exceeded",
           "clusters",
-          rule,
+          formula,
           management.clusters
         );
-        return {managementClusters: taken, limit: found.limit};
+        return {managementClusters: required, limit: nextStep.limit};
       }
     }
   );
 }
 
-const countOf = ({management}: SizedSubfleet) => representativeNumber(management.clusters);
+const countManagementClusters = ({management}: SizedSubfleet) => representativeNumber(management.clusters);
 
-/** The same in plain numbers, from what is used now on. Each environment keeps the management clusters that it has. */
-function searchRoom({context: {scenario, catalog}, subfleets}: ManagedFleet, uses: Uses) {
-  const today = subfleetsOf(createSizingContext(scenario, catalog));
-  const at = memoize((clusters: number) =>
+interface CapacitySearchResult {
+  readonly clusters: number;
+  /** Computes what one more workload cluster requires, or returns `undefined` if every plannable fleet fits. */
+  readonly next: () => {readonly managementClusters: number; readonly limit: string} | undefined;
+}
+
+/** Searches for the capacity, starting from the current utilization. Each environment keeps its management clusters. */
+function searchCapacity(
+  {context: {scenario, catalog}, subfleets}: ManagedFleet,
+  utilization: UtilizationById | undefined
+): CapacitySearchResult {
+  const currentSubfleets = subfleetsOf(createSizingContext(scenario, catalog));
+  const sizeSubfleetsAt = memoize((clusters: number) =>
     subfleetsOf(createSizingContext(scaleScenario(scenario, clusters), catalog)).map(({name, context}) => {
-      const index = today.findIndex((one) => one.name === name);
-      const before = subfleets[index];
-      const standard = lazy(() => standardManagementCluster(today[index]?.context ?? context));
-      if (!before) return {standard, count: 0, managed: sizeAtClusterCount(standard, context)};
-      const {layout, managementClusters} = before.context.scenario;
-      const count = countOf(before);
-      const raise = before.management.raised ? Math.min(count, context.scenario.clusters) : undefined;
-      const there = name ? withFields(context, {layout, managementClusters}) : context;
-      return {standard, count, managed: sizeAtClusterCount(standard, there, raise)};
+      const index = currentSubfleets.findIndex((subfleet) => subfleet.name === name);
+      const current = subfleets[index];
+      const standard = lazy(() => standardManagementCluster(currentSubfleets[index]?.context ?? context));
+      if (!current) return {standard, installedCount: 0, sized: sizeAtClusterCount(standard, context)};
+
+      const {layout, managementClusters} = current.context.scenario;
+      const installedCount = countManagementClusters(current);
+      const raisedCount = current.management.raised ? Math.min(installedCount, context.scenario.clusters) : undefined;
+      const fixedContext = name ? withFields(context, {layout, managementClusters}) : context;
+      return {standard, installedCount, sized: sizeAtClusterCount(standard, fixedContext, raisedCount)};
     })
   );
-  const most = fields.clusters.max;
-  const clusters = largestWithin((number) => usedOf(at(number)), {count: scenario.clusters, uses}, most);
+
+  const utilizationAt = (clusters: number) => measureUtilization(sizeSubfleetsAt(clusters));
+  const clusters = findCapacityByInterpolation(utilizationAt, {clusters: scenario.clusters, utilization});
+
   const next = lazy(() => {
-    if (clusters >= most) return undefined;
-    const beyond = at(clusters + 1);
-    const managementClusters = sum(beyond, ({managed, standard}) =>
-      countOf(addClustersUntilWithinLimits(managed, standard))
+    if (clusters >= MAX_CLUSTERS) return undefined;
+    const managementClusters = sum(sizeSubfleetsAt(clusters + 1), ({sized, standard}) =>
+      countManagementClusters(addClustersUntilWithinLimits(sized, standard))
     );
-    return {managementClusters, limit: fullestLimit(usedOf(beyond))};
+    return {managementClusters, limit: findFullestLimit(utilizationAt(clusters + 1))};
   });
   return {clusters, next};
 }
 
-/** What is used of what may be used, as ratios by what they are of. */
-type Uses = ReadonlyMap<string, number>;
-
-/** What management clusters use of each limit that no flag raises, and under an empty name of the size they may have. */
-function usedOf(all: readonly {readonly managed: SizedSubfleet; readonly count: number}[]): Uses {
-  const uses = new Map<string, number>();
-  const use = (id: string, filled: Value) => uses.set(id, Math.max(uses.get(id) ?? 0, representativeNumber(filled)));
-  for (const {managed, count} of all) {
-    if (countOf(managed) > count) return new Map([["", Number.POSITIVE_INFINITY]]);
-    const canBeMore = countOf(managed) < managed.context.scenario.clusters; // none is without a cluster
-    const isGrown = canBeMore && isRaisedBy("size", managed.context);
-    for (const one of managed.sized) {
-      if (isGrown) use("", one.grown);
-      for (const {row, filled} of one.uses()) if (row.mend !== "flags") use(row.id, filled);
-    }
-  }
-  return uses;
+interface InstalledSubfleet {
+  readonly sized: SizedSubfleet;
+  /** The number of management clusters that the subfleet has in the current plan. */
+  readonly installedCount: number;
 }
-
-function fullestLimit(uses: Uses): string {
-  let [fullest, most] = ["", 0];
-  for (const [id, used] of uses) if (used > most) [fullest, most] = [id, used];
-  return fullest;
-}
-
-interface Point {
-  readonly count: number;
-  readonly uses: Uses;
-}
-
-/** Beyond so many guesses the rest is halved: no demand is so far from a straight line. */
-const MOST_GUESSES = 8;
 
 /**
- * The largest whole number up to `most` at which nothing is used beyond what may be used. Each use grows nearly in a
- * straight line with the number, and never falls: a few steps along these lines find the end.
+ * Returns the highest utilization of each limit that no flag can raise, and of the maximum cluster size. Returns
+ * `undefined` if a placement rule already requires more management clusters than are installed.
  */
-function largestWithin(usesAt: (count: number) => Uses, from: Point, most: number): number {
-  let within: Point = {count: 0, uses: new Map()};
-  let beyond: Point | undefined;
-  let [before, last] = [within, from];
-  for (let guesses = 0; ; guesses++) {
-    if ([...last.uses.values()].every(isWithin)) within = last;
-    else beyond = last;
-    const end = beyond?.count ?? most + 1;
-    if (end - within.count <= 1) return within.count;
-    const guess = guesses < MOST_GUESSES ? lastAlongLines(beyond ? within : before, beyond ?? last) : Number.NaN;
-    const count = Number.isNaN(guess)
-      ? Math.floor((within.count + end) / 2)
-      : Math.min(end - 1, Math.max(within.count + 1, guess));
-    before = last;
-    last = {count, uses: usesAt(count)};
+function measureUtilization(subfleets: readonly InstalledSubfleet[]): UtilizationById | undefined {
+  const utilization = new Map<string, number>();
+  const record = (id: string, ratio: Value) =>
+    utilization.set(id, Math.max(utilization.get(id) ?? 0, representativeNumber(ratio)));
+
+  for (const {sized: subfleet, installedCount} of subfleets) {
+    const count = countManagementClusters(subfleet);
+    if (count > installedCount) return undefined;
+
+    // Every management cluster must manage at least one workload cluster.
+    const canScaleOut = count < subfleet.context.scenario.clusters;
+    const isLimitedBySize = canScaleOut && isRaisedBy("size", subfleet.context);
+    for (const cluster of subfleet.sized) {
+      if (isLimitedBySize) record(NO_LIMIT_ID, cluster.grown);
+      for (const {row, filled} of cluster.uses()) if (row.mend !== "flags") record(row.id, filled);
+    }
   }
+  return utilization;
 }
 
-/** Where the first of the lines through two points reaches all that may be used. */
-function lastAlongLines(a: Point, b: Point): number {
-  let first = Number.POSITIVE_INFINITY;
-  for (const [id, used] of b.uses) {
-    const each = (used - (a.uses.get(id) ?? 0)) / (b.count - a.count);
-    if (each > 0) first = Math.min(first, b.count + (1 - used) / each);
-  }
-  return Math.floor(first + 1e-9);
+function findFullestLimit(utilization: UtilizationById | undefined): string {
+  let fullest = {id: NO_LIMIT_ID, ratio: 0};
+  for (const [id, ratio] of utilization ?? []) if (ratio > fullest.ratio) fullest = {id, ratio};
+  return fullest.id;
 }

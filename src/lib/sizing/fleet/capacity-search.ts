@@ -1,0 +1,169 @@
+// Searches for a capacity: the largest number of workload clusters that fits. Every test plans a whole fleet, so the
+// three strategies use what the caller already knows to test as few cluster counts as possible.
+//
+// Each strategy assumes that once a count exceeds capacity, every larger count does too. If that does not hold, the
+// result is still a count that fits while the next one does not, but it depends on which counts were tested.
+
+import {fields} from "../../scenario/fields.js";
+import {isWithin} from "./cluster-count.js";
+
+/** The largest fleet that can be planned. A search returns this count if nothing runs out. */
+export const MAX_CLUSTERS = fields.clusters.max;
+
+/** Galloping multiplies its step by this factor after each test, so it spans any fleet size in fewer than ten tests. */
+const GALLOP_FACTOR = 4;
+
+/** Demand is nearly linear and a few interpolations usually suffice. After this many, the search bisects instead. */
+const MAX_INTERPOLATIONS = 8;
+
+/** This margin keeps floating-point error from rounding an exact cluster count down. */
+const ROUNDING_MARGIN = 1e-9;
+
+/** Returns whether a fleet with the given number of workload clusters exceeds capacity. */
+export type CapacityTest = (clusters: number) => boolean;
+
+/** The state of a capacity search: the two cluster counts between which the capacity is known to lie. */
+export interface CapacityBounds {
+  /** The largest count that is known to fit. An empty fleet always fits. */
+  readonly fits: number;
+  /** The smallest count that is known to exceed capacity, or `undefined` if none has been found. */
+  readonly exceeds: number | undefined;
+}
+
+/** Returns the largest count that could still fit. */
+function highestCandidate({exceeds}: CapacityBounds): number {
+  return exceeds === undefined ? MAX_CLUSTERS : exceeds - 1;
+}
+
+function isResolved(bounds: CapacityBounds): boolean {
+  return highestCandidate(bounds) <= bounds.fits;
+}
+
+function isCandidate(clusters: number, bounds: CapacityBounds): boolean {
+  return bounds.fits < clusters && clusters <= highestCandidate(bounds);
+}
+
+function nearestCandidate(clusters: number, bounds: CapacityBounds): number {
+  return Math.min(highestCandidate(bounds), Math.max(bounds.fits + 1, clusters));
+}
+
+function middleCandidate(bounds: CapacityBounds): number {
+  return Math.ceil((bounds.fits + highestCandidate(bounds)) / 2);
+}
+
+function narrowBounds(bounds: CapacityBounds, clusters: number, isExceeded: boolean): CapacityBounds {
+  return isExceeded ? {...bounds, exceeds: clusters} : {...bounds, fits: clusters};
+}
+
+/** Finds the largest cluster count that fits by halving the interval between known bounds. */
+export function findCapacityByBisection(exceedsAt: CapacityTest, knownBounds: CapacityBounds): number {
+  let bounds = knownBounds;
+  while (!isResolved(bounds)) {
+    const clusters = middleCandidate(bounds);
+    bounds = narrowBounds(bounds, clusters, exceedsAt(clusters));
+  }
+  return bounds.fits;
+}
+
+/** The starting point of a galloping search. All values are numbers of workload clusters. */
+interface GallopStart {
+  /** A count that is known to fit. */
+  readonly fits: number;
+  /** The first count to test. */
+  readonly guess: number;
+  /** The distance from the first test to the second. */
+  readonly firstStep: number;
+}
+
+/**
+ * Finds the largest cluster count that fits when no upper bound is known. The search moves away from a guess in growing
+ * steps until it has passed the capacity, and then bisects.
+ */
+export function findCapacityByGalloping(exceedsAt: CapacityTest, {fits, guess, firstStep}: GallopStart): number {
+  let bounds: CapacityBounds = {fits, exceeds: undefined};
+  let clusters = nearestCandidate(guess, bounds);
+
+  for (let step = firstStep; isCandidate(clusters, bounds); step *= GALLOP_FACTOR) {
+    const isExceeded = exceedsAt(clusters);
+    bounds = narrowBounds(bounds, clusters, isExceeded);
+    clusters = isExceeded ? clusters - step : Math.min(MAX_CLUSTERS, clusters + step);
+  }
+  return findCapacityByBisection(exceedsAt, bounds);
+}
+
+/** The utilization of each resource by its ID, as a ratio in which 1 means that the usable capacity is full. */
+export type UtilizationById = ReadonlyMap<string, number>;
+
+/** The utilization at one cluster count. */
+interface UtilizationSample {
+  readonly clusters: number;
+  /** The utilization is `undefined` if the fleet exceeds capacity in a way that no ratio measures. */
+  readonly utilization: UtilizationById | undefined;
+}
+
+const EMPTY_FLEET: UtilizationSample = {clusters: 0, utilization: new Map()};
+
+function exceedsCapacity(utilization: UtilizationById | undefined): boolean {
+  return !utilization || ![...utilization.values()].every(isWithin);
+}
+
+/**
+ * Finds the largest cluster count at which no resource is over capacity. Utilization grows almost linearly with the
+ * count, so each step tests the count at which a line through two samples reaches 100%.
+ */
+export function findCapacityByInterpolation(
+  utilizationAt: (clusters: number) => UtilizationById | undefined,
+  start: UtilizationSample
+): number {
+  let largestFitting = EMPTY_FLEET;
+  let previousFitting = EMPTY_FLEET;
+  let smallestExceeding: UtilizationSample | undefined;
+  let sample = start;
+
+  for (let interpolations = 0; ; interpolations++) {
+    if (exceedsCapacity(sample.utilization)) {
+      smallestExceeding = sample;
+    } else {
+      previousFitting = largestFitting;
+      largestFitting = sample;
+    }
+
+    const bounds = {fits: largestFitting.clusters, exceeds: smallestExceeding?.clusters};
+    if (isResolved(bounds) || interpolations === MAX_INTERPOLATIONS)
+      return findCapacityByBisection((clusters) => exceedsCapacity(utilizationAt(clusters)), bounds);
+
+    const estimate = smallestExceeding
+      ? estimateCapacity(largestFitting, smallestExceeding)
+      : estimateCapacity(previousFitting, largestFitting);
+    const clusters = estimate === undefined ? middleCandidate(bounds) : nearestCandidate(estimate, bounds);
+    sample = {clusters, utilization: utilizationAt(clusters)};
+  }
+}
+
+/** Estimates the count at which the first resource is full, or returns `undefined` if the samples define no line. */
+function estimateCapacity(smaller: UtilizationSample, larger: UtilizationSample): number | undefined {
+  if (!larger.utilization) return undefined;
+
+  let capacity = MAX_CLUSTERS;
+  for (const [id, ratio] of larger.utilization) {
+    if (ratio === Number.POSITIVE_INFINITY) return undefined;
+    const from = {clusters: smaller.clusters, ratio: smaller.utilization?.get(id) ?? 0};
+    capacity = Math.min(capacity, extrapolateToFullUtilization(from, {clusters: larger.clusters, ratio}));
+  }
+  return Math.floor(capacity + ROUNDING_MARGIN);
+}
+
+/** The utilization of one resource at one cluster count. */
+interface UtilizationPoint {
+  readonly clusters: number;
+  readonly ratio: number;
+}
+
+/**
+ * Returns the unrounded cluster count at which the line through two points reaches 100% utilization. The result is at
+ * most `MAX_CLUSTERS`, which is also the result if utilization does not rise.
+ */
+export function extrapolateToFullUtilization(from: UtilizationPoint, to: UtilizationPoint): number {
+  const slope = (to.ratio - from.ratio) / (to.clusters - from.clusters);
+  return slope > 0 ? Math.min(MAX_CLUSTERS, to.clusters + (1 - to.ratio) / slope) : MAX_CLUSTERS;
+}
