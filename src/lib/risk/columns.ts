@@ -18,7 +18,7 @@ const MAX_UNCACHED_OPERANDS = 6;
 
 /** One evaluation of the model over a batch of simulations. */
 export interface ColumnRun {
-  readonly evaluator: Evaluator<Drawn>;
+  readonly way: Evaluator<Drawn>;
   /** Returns the positions of the simulations that have taken the majority branch at every choice so far. */
   readonly active: () => Int32Array;
   /** Returns the positions of the simulations that must be run again, grouped by the branch that they took. */
@@ -83,7 +83,7 @@ export function startRun(
     placedAt: (_place, value) => value,
     shown: first
   };
-  return {evaluator, active: () => active, deferred: () => deferred};
+  return {way: evaluator, active: () => active, deferred: () => deferred};
 }
 
 const isNumber = (value: Drawn) => typeof value === "number";

@@ -125,7 +125,7 @@ function runSimulations(
       group.length,
       next
     );
-    const planned = withEvaluator(run.evaluator, () => figureRun(scenario, catalog));
+    const planned = withEvaluator(run.way, () => figureRun(scenario, catalog));
     record(planned, group, run.active());
     return run.deferred().map((positions) => positions.map((position) => group[position] as number));
   };
