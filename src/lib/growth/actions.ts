@@ -334,7 +334,10 @@ function purchaseTasks(purchase: GrowthPurchase, forecast: GrowthForecast, short
   const coveredUntil = !params.isKnown && purchase.lastsTo > 0 && dateText(months[purchase.lastsTo]?.fleet.date ?? "");
   const fits = checkExistingHostFit(plan, catalog)?.fitsWithOneLost === true;
   const growthWords = describeReservedGrowth(purchase, months);
-  const reservation = {...task("reserve", what), words: {...params, ...growthWords, what, lasts: coveredUntil, fits}};
+  const reservation: Task = {
+    ...task("reserve", what),
+    words: {...params, ...growthWords, what, lasts: coveredUntil, fits}
+  };
   return hosts.length ? [task("order", purchaseWords(purchase, catalog), shortage), reservation] : [reservation];
 }
 

@@ -33,7 +33,15 @@ import {
   resolveGrowthSettings,
   scenarioAt
 } from "./fleet.js";
-import {addedHosts, type GrowthMonth, type Held, ownedBy, ownedCosts, requiredInventory} from "./inventory.js";
+import {
+  addedHosts,
+  type GrowthMonth,
+  type Held,
+  type OwnedMonth,
+  ownedBy,
+  ownedCosts,
+  requiredInventory
+} from "./inventory.js";
 import {type LimitAhead, limitsAhead} from "./limits.js";
 import {type Money, moneyOf} from "./money.js";
 import {
@@ -53,7 +61,7 @@ export interface GrowthForecast {
   /** The months from the start up to and including the planning horizon. */
   readonly months: readonly GrowthMonth[];
   /** Plans a fleet of any size with the forecast's settings and server model, and caches the result. */
-  readonly planOf: FleetPlanner;
+  readonly planFleet: FleetPlanner;
   readonly orders: readonly Order[];
   /** The additions of management clusters, one per month and region. */
   readonly rises: readonly RegionScaleOut[];
@@ -141,7 +149,7 @@ export function forecastThroughMonth(last: number, growth: Growth, catalog: Cata
     growth,
     catalog,
     months,
-    planOf: planFleet,
+    planFleet,
     orders,
     rises,
     purchases,
@@ -169,11 +177,13 @@ function buildMonths(
 ): GrowthMonth[] {
   const monthsCovered = new Map(orders.map(({month, months = monthsAhead(month, growth, false)}) => [month, months]));
   const commitmentCosts = ownedCosts(
-    plans.map((planned, month) => ({
-      fleet: planned.scenario,
-      kept: [...ownedBy(planned.cost, growth.scenario, catalog.prices), ...addedHosts(planned, catalog)],
-      ahead: monthsCovered.get(month) ?? 1
-    }))
+    plans.map(
+      (planned, month): OwnedMonth => ({
+        fleet: planned.scenario,
+        kept: [...ownedBy(planned.cost, growth.scenario, catalog.prices), ...addedHosts(planned, catalog)],
+        ahead: monthsCovered.get(month) ?? 1
+      })
+    )
   );
 
   const cents = {low: 0, plan: 0, high: 0};

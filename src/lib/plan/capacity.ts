@@ -123,7 +123,7 @@ export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalo
     ? []
     : [{...defaultSize, role: "worker", nodes: 0, storageGB: 0} as const];
 
-  return [...nodes, ...emptyPools].flatMap((pool) => {
+  return [...nodes, ...emptyPools].flatMap((pool): NodeUpgrade | [] => {
     const isWorker = pool.role === "worker";
     const resources = lacks.filter((resource) => (resource.nodes === "others") === isWorker);
     const requirements = resources.map((resource) => {

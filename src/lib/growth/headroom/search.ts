@@ -153,7 +153,7 @@ function createProbe(
   installed: InstalledCapacity,
   template: Scenario
 ): CapacityProbe {
-  const planAt = (clusters: number) => state.forecast.planOf(scaleScenario(template, clusters));
+  const planAt = (clusters: number) => state.forecast.planFleet(scaleScenario(template, clusters));
   const probe: CapacityProbe = {
     kind,
     installed,
